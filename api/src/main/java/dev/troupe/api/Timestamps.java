@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Kubernetes' times: RFC 3339, whole seconds. */
 public final class Timestamps {
+    /** Most calls format the present second. */
+    private static volatile Formatted latest = new Formatted(0, Instant.EPOCH.toString());
+
+    private record Formatted(long epochSecond, String text) {}
+
     private Timestamps() {}
 
     /** Null for a missing or invalid time. */
@@ -22,6 +27,13 @@ public final class Timestamps {
     }
 
     public static String format(Instant instant) {
-        return instant.truncatedTo(ChronoUnit.SECONDS).toString();
+        Formatted known = latest;
+        if (known.epochSecond != instant.getEpochSecond()) {
+            known = new Formatted(
+                    instant.getEpochSecond(),
+                    instant.truncatedTo(ChronoUnit.SECONDS).toString());
+            latest = known;
+        }
+        return known.text;
     }
 }

@@ -71,7 +71,7 @@ public final class TerminatedPods implements Reconciler<String> {
             inOrder.remove(before);
         }
         if (change.type() != Change.Type.DELETED && !pod.header().terminating() && PodPhases.finished(pod)) {
-            JsonNode tree = pod.tree();
+            JsonNode tree = pod.view();
             Finished finished = new Finished(
                     pod.key(),
                     pod.header().uid(),

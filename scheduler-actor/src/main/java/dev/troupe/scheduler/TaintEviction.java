@@ -84,7 +84,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         String node = change.object().key().name();
         List<Taint> taints = change.type() == Change.Type.DELETED
                 ? List.of()
-                : Taint.of(change.object().tree().path("spec").path("taints")).stream()
+                : Taint.of(change.object().view().path("spec").path("taints")).stream()
                         .filter(Taint::expels)
                         .toList();
         Tainted before = tainted.get(node);
@@ -121,7 +121,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
             forget(key, known);
         }
         residents.put(
-                key, new Resident(pod, Toleration.of(pod.tree().path("spec").path("tolerations"))));
+                key, new Resident(pod, Toleration.of(pod.view().path("spec").path("tolerations"))));
         byNode.computeIfAbsent(node, missing -> new HashSet<>()).add(key);
         if (tainted.containsKey(node)) {
             queue.accept(key);

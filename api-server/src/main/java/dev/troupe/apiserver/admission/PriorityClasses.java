@@ -23,7 +23,7 @@ final class PriorityClasses implements AdmissionPlugin {
     /** The default classes for pods without one: normally one, but two if they were created at the same moment. */
     static Stream<JsonNode> defaults(ChangeFeed feed) {
         return feed.list(FeedFilter.of(Resources.PRIORITY_CLASSES)).objects().stream()
-                .<JsonNode>map(StoredObject::tree)
+                .map(StoredObject::view)
                 .filter(each -> each.path("globalDefault").asBoolean());
     }
 

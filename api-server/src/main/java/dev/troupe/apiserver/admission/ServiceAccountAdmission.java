@@ -46,12 +46,11 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
             name = DEFAULT;
         }
         spec.put(NAME, name).put("serviceAccount", name);
-        JsonNode account = feed.find(key(pod.namespace(), name))
-                .<JsonNode>map(StoredObject::tree)
-                .orElseGet(Json::object);
+        JsonNode account =
+                feed.find(key(pod.namespace(), name)).map(StoredObject::view).orElseGet(Json::object);
         if (spec.path("imagePullSecrets").isEmpty()
                 && !account.path("imagePullSecrets").isEmpty()) {
-            spec.set("imagePullSecrets", account.path("imagePullSecrets"));
+            spec.set("imagePullSecrets", account.path("imagePullSecrets").deepCopy());
         }
         boolean byAccount = account.path(MOUNT_TOKEN).asBoolean(true);
         if (spec.path(MOUNT_TOKEN).asBoolean(byAccount)) {
@@ -87,7 +86,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
     }
 
     private static CompletionStage<Void> checkSecrets(WriteRequest request, StoredObject account, JsonNode spec) {
-        return MountableSecrets.complaint(account.tree(), spec)
+        return MountableSecrets.complaint(account.view(), spec)
                 .<CompletionStage<Void>>map(
                         why -> CompletableFuture.failedFuture(ApiException.forbidden(request.key(), why)))
                 .orElse(PASS);

@@ -66,6 +66,9 @@ final class Comparison {
             JsonNode value = entry.getValue();
             if (!value.isNull() && !OwnershipUnit.isUntracked(path, name)) {
                 JsonNode old = before.get(name);
+                if (value.isValueNode() && value.equals(old)) {
+                    continue;
+                }
                 path.add(PathElements.field(name));
                 added(isAbsent(old) ? null : old, value, OwnershipUnit.field(schema, name));
                 path.removeLast();

@@ -111,6 +111,9 @@ final class ManagedEntries {
 
     /** Merges the oldest Update entries of each API version into one, until the limit is met. */
     void cap() {
+        if (entries.size() <= MAX_UPDATE_ENTRIES) {
+            return;
+        }
         List<ManagedEntry> updates = entries.stream()
                 .filter(entry -> !entry.isApply())
                 .sorted(Comparator.comparing(ManagedEntry::time).thenComparing(ManagedEntry::manager))

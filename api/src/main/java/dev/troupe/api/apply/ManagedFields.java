@@ -68,15 +68,11 @@ public final class ManagedFields {
             return false;
         }
         for (Map.Entry<String, JsonNode> field : after.properties()) {
-            JsonNode old = before.path(field.getKey());
-            boolean same = field.getKey().equals("metadata")
-                    ? withoutTimes(old).equals(withoutTimes(field.getValue()))
-                    : field.getValue().equals(old);
-            if (!same) {
+            if (!field.getKey().equals("metadata") && !field.getValue().equals(before.path(field.getKey()))) {
                 return false;
             }
         }
-        return true;
+        return withoutTimes(before.path("metadata")).equals(withoutTimes(after.path("metadata")));
     }
 
     private static JsonNode withoutTimes(JsonNode metadata) {

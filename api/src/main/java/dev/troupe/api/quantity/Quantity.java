@@ -72,6 +72,9 @@ public final class Quantity implements Comparable<Quantity> {
 
     /** As {@link #parse}, null instead of an exception. */
     public static @Nullable Quantity parseOrNull(String text) {
+        if (text.isEmpty()) {
+            return null; // an absent field, for which an exception would cost too much
+        }
         try {
             return parse(text);
         } catch (IllegalArgumentException e) {

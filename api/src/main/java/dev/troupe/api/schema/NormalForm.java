@@ -2,6 +2,7 @@ package dev.troupe.api.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +25,24 @@ public final class NormalForm {
 
     private static boolean fields(ObjectNode object, Schema schema) {
         Map<String, Schema> known = schema.properties();
-        boolean inside = false;
-        for (Map.Entry<String, JsonNode> entry : object.properties()) {
+        boolean changed = false;
+        for (Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator(); entries.hasNext(); ) {
+            Map.Entry<String, JsonNode> entry = entries.next();
             Schema field = known.get(entry.getKey());
-            inside |= field != null && value(entry.getValue(), field);
+            if (field != null) {
+                JsonNode value = entry.getValue();
+                changed |= value(value, field);
+                if (isLeftOut(value, field)) {
+                    entries.remove();
+                    changed = true;
+                }
+            }
         }
-        return object.properties().removeIf(entry -> isLeftOut(entry.getValue(), known.get(entry.getKey()))) || inside;
+        return changed;
     }
 
-    private static boolean isLeftOut(JsonNode value, @Nullable Schema field) {
-        return field != null && (value.isNull() ? !field.isNullable() : field.dropsZero() && isZero(value));
+    private static boolean isLeftOut(JsonNode value, Schema field) {
+        return value.isNull() ? !field.isNullable() : field.dropsZero() && isZero(value);
     }
 
     private static boolean entries(JsonNode values, @Nullable Schema schema) {

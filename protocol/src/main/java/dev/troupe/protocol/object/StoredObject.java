@@ -1,6 +1,7 @@
 package dev.troupe.protocol.object;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -113,9 +114,14 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
         return digits;
     }
 
+    /** The tree without the resourceVersion. All readers share it, so none may change it or add its parts to other trees. */
+    public JsonNode view() {
+        return ParsedBodies.of(body);
+    }
+
     /** A new tree with the resourceVersion; the caller may change it. */
     public ObjectNode tree() {
-        ObjectNode tree = (ObjectNode) Json.read(body);
+        ObjectNode tree = (ObjectNode) ParsedBodies.copy(body);
         if (revision > 0) {
             ((ObjectNode) tree.get("metadata")).put("resourceVersion", Long.toString(revision));
         }

@@ -2,10 +2,12 @@ package dev.troupe.protocol.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,5 +28,17 @@ class StoredObjectTest {
         assertThat(object.copyJson(target, 1)).isEqualTo(target.length - 1);
         assertThat(new String(target, 1, object.jsonLength(), StandardCharsets.UTF_8))
                 .isEqualTo(json);
+    }
+
+    @Test
+    void aChangedTreeDoesNotChangeTheViewOfOthers() {
+        String text = "{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{\"name\":\"a\"}}";
+        StoredObject object = StoredObject.of(ResourceKey.clusterScoped("nodes", "a"), (ObjectNode) Json.read(text));
+        JsonNode view = object.view();
+
+        Json.child(object.at(7).tree(), "metadata").put("name", "b");
+
+        assertThat(view).hasToString(text);
+        assertThat(object.at(7).view()).hasToString(text);
     }
 }

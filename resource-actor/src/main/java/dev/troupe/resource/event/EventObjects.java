@@ -23,7 +23,7 @@ final class EventObjects {
     /** The first occurrence of an event. */
     static ObjectNode first(StoredObject regarding, EventText text, String name, String host, Instant now) {
         String time = Timestamps.format(now);
-        JsonNode about = regarding.tree();
+        JsonNode about = regarding.view();
         ObjectNode event = Json.object().put("apiVersion", "v1").put("kind", "Event");
         event.putObject("metadata").put("name", name).put("namespace", namespaceFor(regarding));
         ObjectNode involved = event.putObject("involvedObject");

@@ -1,5 +1,6 @@
 package dev.troupe.resource.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.protocol.object.Renewal;
@@ -11,15 +12,19 @@ import dev.troupe.protocol.object.WriteOptions;
  * later. Comparisons use the form in which this release would store them; otherwise every such object would seem
  * changed at its next write.
  *
- * @param stored the object in the last row
- * @param normal its normal form with all defaults; often the same tree
+ * @param stored the object in the last row, without its resourceVersion; must not be changed
+ * @param normal its normal form with all defaults
  */
-record Before(ObjectNode stored, ObjectNode normal) {
+record Before(JsonNode stored, ObjectNode normal) {
     /** @param options those of the write, which may contain the object in its present version */
     static Before of(StoredObject current, WriteOptions options, ObjectFormat format) {
-        ObjectNode stored = current.tree();
+        return new Before(current.view(), normalForm(current, options, format));
+    }
+
+    /** A new tree with the normal form. */
+    static ObjectNode normalForm(StoredObject current, WriteOptions options, ObjectFormat format) {
         ObjectNode normal = format.renewed(Renewal.tree(current, options.renewal()));
         format.complete(normal);
-        return new Before(stored, normal.equals(stored) ? stored : normal);
+        return normal;
     }
 }

@@ -60,17 +60,17 @@ final class DeletionHandling {
     private Decision decide(
             StoredObject current, WriteRequest.Delete delete, Consumer<ObjectNode> preparation, Instant now) {
         Preconditions.checkDeletion(current, kind, delete.uid(), delete.resourceVersion());
-        Before before = Before.of(current, delete.options(), format);
-        ObjectNode next = before.normal().deepCopy();
+        ObjectNode next = Before.normalForm(current, delete.options(), format);
         long grace = rules.graceSeconds(next, delete.gracePeriodSeconds());
         setPropagation(next, propagation(next, delete.propagation(), rules.defaultPropagation()));
-        boolean terminating = before.stored().path("metadata").has("deletionTimestamp");
+
         boolean held = grace > 0
                 || rules.holdsDeletion(next)
                 || !next.path("metadata").path("finalizers").isEmpty();
-        if (!held && !terminating) {
-            return JournalEntries.deleted(current, before.stored(), delete.options(), now);
+        if (!held && !current.header().terminating()) {
+            return JournalEntries.deleted(current, current, delete.options(), now);
         }
+        Before before = Before.of(current, delete.options(), format);
         preparation.accept(next);
         markDeleted(next, grace, now);
         List<DomainEvent> facts = List.of(new DomainEvent.DeletionRequested(grace));

@@ -46,15 +46,15 @@ final class JournalEntries {
             String verb,
             Instant now) {
         if (DeletionHandling.isOver(next, rules)) {
-            return deleted(current, next, options, now);
+            return deleted(current, StoredObject.of(current.key(), next), options, now);
         }
-        Json.child(before.stored(), "metadata").remove("resourceVersion");
+
         Json.child(before.normal(), "metadata").remove("resourceVersion");
         Json.child(next, "metadata").remove("resourceVersion");
         boolean delete = verb.equals("delete");
         // As in Kubernetes, any write brings an object to the version in which its kind is stored now.
         boolean isFormer = !before.stored().path("apiVersion").equals(next.path("apiVersion"));
-        if (!isFormer && (before.normal().equals(next) || ManagedFields.onlyTimesDiffer(before.normal(), next))) {
+        if (!isFormer && ManagedFields.onlyTimesDiffer(before.normal(), next)) {
             return new Decision.Answer(
                     new WriteResponse(current, delete ? Outcome.DELETING : Outcome.UNCHANGED, List.of()));
         }
@@ -69,13 +69,13 @@ final class JournalEntries {
                 now);
     }
 
-    static Decision deleted(StoredObject current, ObjectNode last, WriteOptions options, Instant now) {
-        StoredObject stored = StoredObject.of(current.key(), last);
+    /** @param last the object's last state; {@code current} itself if the deletion does not change it */
+    static Decision deleted(StoredObject current, StoredObject last, WriteOptions options, Instant now) {
         return row(
                 ChangeType.DELETED,
-                stored,
+                last.at(0),
                 List.of(new DomainEvent.Deleted()),
-                MergeDiff.between(Json.read(current.body()), Json.read(stored.body())),
+                last.equals(current) ? Json.object() : MergeDiff.between(current.view(), last.view()),
                 Outcome.DELETED,
                 options,
                 "delete",

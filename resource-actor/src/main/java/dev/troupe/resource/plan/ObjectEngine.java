@@ -139,7 +139,8 @@ public final class ObjectEngine {
                 if (kind.updatesNeedVersion() && !update.subresource().equals("scale")) {
                     Preconditions.requireVersion(kind, present, update.object());
                 }
-                yield change(present, update, update.object(), "update", now);
+                yield change(
+                        present, Before.of(present, update.options(), format), update, update.object(), "update", now);
             }
             case WriteRequest.Patch patch -> patch(current, patch, now);
             case WriteRequest.Delete delete -> deletions.decide(present(current, request), delete, now);
@@ -196,18 +197,13 @@ public final class ObjectEngine {
             }
             return applyNew(patch, now);
         }
+        Before before = Before.of(current, patch.options(), format);
         Patching.Patched patched = patching.apply(
                 format.renewed(Renewal.tree(current, patch.options().renewal())), patch, now);
         Patching.checkName(patch.key(), patched.object());
-        boolean apply = patch.type() == PatchType.APPLY;
-        if (!apply && !patch.subresource().isEmpty() && !patch.subresource().equals(STATUS)) {
-            return change(current, patch, patched.object(), "patch", now) instanceof Decision.Persist persist
-                    ? JournalEntries.warn(persist, patched.warnings())
-                    : JournalEntries.warn(JournalEntries.unchanged(current), patched.warnings());
-        }
-        Decision decision = apply
-                ? applied(current, patch, patched.object(), now)
-                : change(current, patch, patched.object(), "patch", now);
+        Decision decision = patch.type() == PatchType.APPLY
+                ? applied(current, before, patch, patched.object(), now)
+                : change(current, before, patch, patched.object(), "patch", now);
         return JournalEntries.warn(decision, patched.warnings());
     }
 
@@ -242,9 +238,9 @@ public final class ObjectEngine {
     }
 
     /** As {@link #change}, but server-side apply has already set the owners of fields. */
-    private Decision applied(StoredObject current, WriteRequest.Patch patch, ObjectNode merged, Instant now) {
+    private Decision applied(
+            StoredObject current, Before before, WriteRequest.Patch patch, ObjectNode merged, Instant now) {
         Preconditions.check(current, merged);
-        Before before = Before.of(current, patch.options(), format);
         JsonNode managed = merged.path("metadata").path("managedFields");
         List<String> old = new ArrayList<>();
         ObjectNode next =
@@ -254,14 +250,14 @@ public final class ObjectEngine {
         return JournalEntries.warn(decision, warnings(patch.subresource(), before, next, old));
     }
 
-    private Decision change(StoredObject current, WriteRequest request, ObjectNode body, String verb, Instant now) {
+    private Decision change(
+            StoredObject current, Before before, WriteRequest request, ObjectNode body, String verb, Instant now) {
         String subresource = request.subresource();
         WriteOptions options = request.options();
         Preconditions.check(current, body);
         if (subresource.equals("eviction")) {
             return deletions.evict(current, body, options, now);
         }
-        Before before = Before.of(current, options, format);
         List<String> old = new ArrayList<>();
         ObjectNode next = result(
                 current,

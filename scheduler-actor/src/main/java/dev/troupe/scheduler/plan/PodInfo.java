@@ -57,7 +57,7 @@ public record PodInfo(
     public record Preferred(int weight, NodeSelectorTerm term) {}
 
     public static PodInfo of(StoredObject object, ScalarResourceIndex names) {
-        JsonNode tree = object.tree();
+        JsonNode tree = object.view();
         JsonNode spec = tree.path("spec");
         String phase = Json.text(tree.path("status"), "phase");
         String scheduler = Json.text(spec, "schedulerName");

@@ -99,7 +99,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
             case Resources.NODES -> nodeChanged(object, deleted, queue);
             default -> {
                 boolean attaches =
-                        deleted || object.tree().at("/spec/attachRequired").asBoolean(true);
+                        deleted || object.view().at("/spec/attachRequired").asBoolean(true);
                 boolean changes = attaches
                         ? withoutAttaching.remove(object.key().name())
                         : withoutAttaching.add(object.key().name());
@@ -118,7 +118,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
                             usersOfClaims.getOrDefault(claim, new HashSet<>()).remove(pod.key()));
             queue(before, queue);
         }
-        JsonNode tree = pod.tree();
+        JsonNode tree = pod.view();
         List<ResourceKey> claims = PodClaims.of(pod.key().name(), tree.path("spec")).stream()
                 .map(name -> new ResourceKey(
                         Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name))
@@ -147,7 +147,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     }
 
     private void volumeChanged(StoredObject object, boolean deleted, Consumer<String> queue) {
-        JsonNode spec = object.tree().path("spec");
+        JsonNode spec = object.view().path("spec");
         JsonNode source = spec.path("csi");
         String driver = Json.text(source, "driver");
         JsonNode reference = spec.path("claimRef");
@@ -179,7 +179,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     }
 
     private void attachmentChanged(StoredObject object, boolean deleted, Consumer<String> queue) {
-        JsonNode spec = object.tree().path("spec");
+        JsonNode spec = object.view().path("spec");
         String name = object.key().name();
         if (!OWN.matcher(name).matches()) {
             return; // somebody else attaches a volume
@@ -203,7 +203,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
 
     private void nodeChanged(StoredObject object, boolean deleted, Consumer<String> queue) {
         String name = object.key().name();
-        JsonNode tree = object.tree();
+        JsonNode tree = object.view();
         NodeState state = new NodeState(
                 Conditions.isTrue(tree, "Ready"), Set.copyOf(Json.texts(tree.at("/status/volumesInUse"))));
         NodeState before = deleted ? nodes.remove(name) : nodes.put(name, state);
@@ -239,7 +239,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         if (existing == null) {
             return volume.oneNode() && isElsewhere(place) ? refuse(place, waiting) : attach(name, place, volume);
         }
-        if (existing.tree().at("/status/attached").asBoolean() && told.add(name)) {
+        if (existing.view().at("/status/attached").asBoolean() && told.add(name)) {
             String message = "AttachVolume.Attach succeeded for volume \"" + place.volume() + "\" ";
             tell(waiting, "Normal", "SuccessfulAttachVolume", message);
         }

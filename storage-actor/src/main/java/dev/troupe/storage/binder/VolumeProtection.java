@@ -115,7 +115,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     }
 
     private static Set<ResourceKey> claims(StoredObject pod) {
-        JsonNode tree = pod.tree();
+        JsonNode tree = pod.view();
         String phase = Json.text(tree.path("status"), "phase");
         Set<ResourceKey> claims = new HashSet<>();
         if (!phase.equals("Succeeded") && !phase.equals("Failed")) {

@@ -108,7 +108,7 @@ public final class OrphanedJobPods implements Reconciler<ResourceKey> {
     }
 
     private static boolean isTracked(StoredObject pod) {
-        return Json.texts(pod.tree().path("metadata").path("finalizers")).contains(JobPod.FINALIZER);
+        return Json.texts(pod.view().path("metadata").path("finalizers")).contains(JobPod.FINALIZER);
     }
 
     /** Whether no controller will count the pod. */

@@ -70,7 +70,7 @@ public record PolicyPod(
         if (on.isEmpty()) {
             return Optional.empty();
         }
-        JsonNode pod = object.tree();
+        JsonNode pod = object.view();
         String phase = Json.text(pod.path("status"), "phase");
         if (pod.path("spec").path("hostNetwork").asBoolean() || phase.equals("Succeeded") || phase.equals("Failed")) {
             return Optional.empty();
