@@ -5,7 +5,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
@@ -16,7 +15,6 @@ import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.resource.plan.Decision;
 import dev.troupe.resource.plan.ObjectEngine;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -26,12 +24,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.ExtensibleBehavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -68,11 +66,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
 
     private final ActorContext<ObjectCommand> context;
     private final EntityContext<ObjectCommand> entity;
-    private final Function<String, @Nullable ActiveKind> kinds;
-    private final EntityJournal journal;
-    private final NodeLease lease;
-    private final ExecutedWrites executed;
-    private final InstantSource clock;
+    private final EntityHost host;
     private final EntityController controller;
     private ActiveKind kind;
     private Phase phase = Phase.START;
@@ -86,42 +80,23 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
     /** Most entities never need it. */
     private @Nullable Deque<ObjectCommand> waiting;
 
-    /**
-     * @param kinds finds a kind as it is now; null for one that this node does not know
-     * @param lease the entity answers only while it is valid; afterwards another node may have changed the object
-     * @param executed shared by the node's entities
-     */
-    static Behavior<ObjectCommand> create(
-            EntityContext<ObjectCommand> entity,
-            Function<String, @Nullable ActiveKind> kinds,
-            EntityJournal journal,
-            NodeLease lease,
-            ExecutedWrites executed,
-            InstantSource clock) {
-        ActiveKind kind = kinds.apply(ResourceKey.parse(entity.getEntityId()).resource());
+    static Behavior<ObjectCommand> create(EntityContext<ObjectCommand> entity, EntityHost host) {
+        ActiveKind kind =
+                host.kinds().apply(ResourceKey.parse(entity.getEntityId()).resource());
         return kind == null
                 ? UnknownObject.create(entity)
-                : Behaviors.setup(
-                        context -> new ObjectEntity(context, entity, kinds, kind, journal, lease, executed, clock));
+                : Behaviors.setup(context -> new ObjectEntity(context, entity, kind, host));
     }
 
     private ObjectEntity(
             ActorContext<ObjectCommand> context,
             EntityContext<ObjectCommand> entity,
-            Function<String, @Nullable ActiveKind> kinds,
             ActiveKind kind,
-            EntityJournal journal,
-            NodeLease lease,
-            ExecutedWrites executed,
-            InstantSource clock) {
+            EntityHost host) {
         this.context = context;
         this.entity = entity;
-        this.kinds = kinds;
         this.kind = kind;
-        this.journal = journal;
-        this.lease = lease;
-        this.executed = executed;
-        this.clock = clock;
+        this.host = host;
         this.controller = new EntityController(context, entity);
     }
 
@@ -144,6 +119,9 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
 
     @Override
     public Behavior<ObjectCommand> receiveSignal(TypedActorContext<ObjectCommand> same, Signal signal) {
+        if (signal instanceof PostStop) {
+            host.readable().withdraw(object);
+        }
         return Behaviors.same();
     }
 
@@ -153,7 +131,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
                 && write.request() instanceof WriteRequest.Create create
                 && !create.options().dryRun()
                 && !kind.engine().isSlow() // others could read meanwhile
-                && journal.isProbablyNew(entity.getEntityId())) {
+                && host.journal().isProbablyNew(entity.getEntityId())) {
             assumed = true;
             phase = Phase.NOTHING;
         } else {
@@ -214,7 +192,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         phase = Phase.JOURNAL;
         assumed = false;
         CompletableFuture<EntityJournal.LastEntry> last =
-                journal.last(entity.getEntityId()).toCompletableFuture();
+                host.journal().last(entity.getEntityId()).toCompletableFuture();
         if (last.state() == Future.State.SUCCESS) {
             continueAfter(last.resultNow());
         } else {
@@ -236,11 +214,12 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         failures = 0;
         entries = last.number();
         object = last.object();
+        host.readable().publish(object);
         controller.follow(kind, object);
     }
 
     private Reply read() {
-        if (!lease.valid()) {
+        if (!host.lease().valid()) {
             return new ObjectCommand.Unsure();
         }
         if (object == null) {
@@ -251,12 +230,12 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
     }
 
     private void write(ObjectCommand.Write write, Map<String, String> granted) {
-        if (!lease.valid()) {
+        if (!host.lease().valid()) {
             // The journal would refuse a stale write, but not a late decision.
             write.replyTo().tell(new ObjectCommand.Unsure());
             return;
         }
-        WriteResponse done = executed.answer(write, object);
+        WriteResponse done = host.executed().answer(write, object);
         if (done != null) {
             write.replyTo().tell(new ObjectCommand.Answered(done));
             return;
@@ -264,8 +243,8 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         followDefinition();
         ObjectEngine engine = kind.engine();
         StoredObject before = object;
-        Supplier<Decision> decision =
-                () -> engine.decide(before, write.request(), granted, write.id(), clock.instant());
+        Supplier<Decision> decision = () -> engine.decide(
+                before, write.request(), granted, write.id(), host.clock().instant());
         if (engine.isSlow()) {
             phase = Phase.DECISION;
             Executor others = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
@@ -284,7 +263,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
     private void decided(ObjectCommand.Decided decided) {
         phase = Phase.NOTHING;
         ObjectCommand.Write write = decided.write();
-        if (!lease.valid()) {
+        if (!host.lease().valid()) {
             write.replyTo().tell(new ObjectCommand.Unsure());
         } else if (decided.decision() == null) {
             refuse(write, Failures.cause(Objects.requireNonNull(decided.failure())));
@@ -319,8 +298,9 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
                             .tell(new ObjectCommand.Answered(object == null ? answer : answer.at(object.revision())));
                 } else {
                     phase = Phase.JOURNAL;
+                    host.readable().withdraw(object);
                     context.pipeToSelf(
-                            journal.append(entry, entries + 1),
+                            host.journal().append(entry, entries + 1),
                             (done, failure) -> new ObjectCommand.Committed(write, entry, answer, failure));
                 }
             }
@@ -346,12 +326,13 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         assumed = false;
         entries++;
         object = entry.exists() ? entry.object() : null;
+        host.readable().publish(object);
         controller.follow(kind, object);
         if (object == null) {
             passivate();
         }
         WriteResponse written = committed.answer().at(entry.revision());
-        executed.add(committed.write().id(), written, clock.instant());
+        host.executed().add(committed.write().id(), written, host.clock().instant());
         client.tell(new ObjectCommand.Answered(written));
     }
 
@@ -389,7 +370,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
     /** The definition of a custom kind may have changed since the last write. */
     private void followDefinition() {
         if (kind.definition().custom() != null) {
-            ActiveKind current = kinds.apply(kind.definition().resource());
+            ActiveKind current = host.kinds().apply(kind.definition().resource());
             kind = current == null ? kind : current;
         }
     }

@@ -18,6 +18,9 @@ final class FailingJournal implements EntityJournal {
     /** Whether it takes every name for a new one. */
     final AtomicBoolean assumesNew = new AtomicBoolean();
 
+    /** Ends each successful write. */
+    volatile CompletableFuture<Void> acknowledgement = CompletableFuture.completedFuture(null);
+
     private final Map<String, LastEntry> last = new ConcurrentHashMap<>();
     private final AtomicLong revision = new AtomicLong();
 
@@ -44,7 +47,7 @@ final class FailingJournal implements EntityJournal {
         }
         entry.committedAt(revision.incrementAndGet());
         last.put(path, new LastEntry(number, entry.exists() ? entry.object() : null));
-        return CompletableFuture.completedFuture(null);
+        return acknowledgement;
     }
 
     private static final class StaleNumber extends RuntimeException implements Outdated {

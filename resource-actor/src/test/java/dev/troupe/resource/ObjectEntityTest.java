@@ -1,6 +1,7 @@
 package dev.troupe.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +11,6 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
-import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -52,6 +53,8 @@ class ObjectEntityTest {
     private final TestProbe<ObjectCommand.Reply> replies = testKit.createTestProbe();
     private final CompletableFuture<Map<String, String>> claimed = new CompletableFuture<>();
     private final AtomicInteger claims = new AtomicInteger();
+    private final AtomicBoolean leased = new AtomicBoolean(true);
+    private final ReadableObjects readable = new ReadableObjects(leased::get);
     private final ActorRef<ObjectCommand> entity = testKit.spawn(entity(ResourceStrategy.PASSIVE, this::telling));
 
     @AfterEach
@@ -68,11 +71,7 @@ class ObjectEntityTest {
         TestProbe<ClusterSharding.ShardCommand> shard = testKit.createTestProbe();
         return ObjectEntity.create(
                 new EntityContext<>(Region.PASSIVE.typeKey(), KEY.path(), shard.ref()),
-                resource -> active,
-                journal,
-                NodeLease.FOREVER,
-                new ExecutedWrites(),
-                clock);
+                new EntityHost(resource -> active, journal, leased::get, clock, new ExecutedWrites(), readable));
     }
 
     /** A controller that forwards the content of its object. */
@@ -158,6 +157,45 @@ class ObjectEntityTest {
         written(ask(third, "", new WriteRequest.Create(KEY, configMap("third"), options())));
     }
 
+    @Test
+    void itsObjectIsReadableWithoutAMessageUntilItIsDeleted() {
+        StoredObject created = written(ask(new WriteRequest.Create(KEY, configMap("first"), options())));
+        assertThat(readable.find(KEY)).isEqualTo(created);
+        StoredObject changed = written(ask(new WriteRequest.Update(KEY, "", configMap("second"), options())));
+        assertThat(readable.find(KEY)).isEqualTo(changed);
+        ask(new WriteRequest.Delete(KEY, null, null, null, null, options()));
+        assertThat(readable.find(KEY)).isNull();
+    }
+
+    /** A watch may show the change before the entity learns of its commit. */
+    @Test
+    void itsObjectIsNotReadableDuringAWrite() {
+        ask(new WriteRequest.Create(KEY, configMap("first"), options()));
+        journal.acknowledgement = new CompletableFuture<>();
+        entity.tell(new ObjectCommand.Write(
+                new WriteRequest.Update(KEY, "", configMap("second"), options()), "", replies.ref()));
+        await().until(() ->
+                journal.last(KEY.path()).toCompletableFuture().join().number() == 2);
+        assertThat(readable.find(KEY)).isNull();
+
+        journal.acknowledgement.complete(null);
+        assertThat(written(replies.receiveMessage(PATIENCE))).isEqualTo(readable.find(KEY));
+    }
+
+    /** In both cases another node may change the object. */
+    @Test
+    void itsObjectIsNotReadableWithoutALeaseOrAfterItsEnd() {
+        ask(new WriteRequest.Create(KEY, configMap("first"), options()));
+        leased.set(false);
+        assertThat(readable.find(KEY)).isNull();
+        leased.set(true);
+        assertThat(readable.find(KEY)).isNotNull();
+
+        entity.tell(ObjectCommand.Stop.INSTANCE);
+        replies.expectTerminated(entity, PATIENCE);
+        assertThat(readable.find(KEY)).isNull();
+    }
+
     /** Otherwise the existing object would lose its values. */
     @Test
     void allocatesNothingForAnObjectThatExists() {
@@ -186,10 +224,10 @@ class ObjectEntityTest {
     @Test
     void onlyAJsonPatchIsSentOnce() {
         Duration left = Duration.ofSeconds(60);
-        assertThat(ObjectSharding.attempt(new WriteRequest.Create(KEY, configMap("first"), options()), left))
+        assertThat(EntityRequest.attempt(new WriteRequest.Create(KEY, configMap("first"), options()), left))
                 .isEqualTo(Duration.ofMillis(500));
-        assertThat(ObjectSharding.attempt(null, left)).isEqualTo(Duration.ofMillis(500));
-        assertThat(ObjectSharding.attempt(
+        assertThat(EntityRequest.attempt(null, left)).isEqualTo(Duration.ofMillis(500));
+        assertThat(EntityRequest.attempt(
                         new WriteRequest.Patch(KEY, "", WriteRequest.PatchType.JSON, new byte[0], options()), left))
                 .isEqualTo(left);
     }

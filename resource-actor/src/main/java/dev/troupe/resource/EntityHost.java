@@ -1,0 +1,26 @@
+package dev.troupe.resource;
+
+import dev.troupe.protocol.journal.EntityJournal;
+import dev.troupe.protocol.node.NodeLease;
+import java.time.InstantSource;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all entities of a node share.
+ *
+ * @param kinds finds a kind as it is now; null for one that this node does not know
+ * @param lease entities answer only while it is valid; afterwards another node may have changed their objects
+ */
+record EntityHost(
+        Function<String, @Nullable ActiveKind> kinds,
+        EntityJournal journal,
+        NodeLease lease,
+        InstantSource clock,
+        ExecutedWrites executed,
+        ReadableObjects readable) {
+    EntityHost(
+            Function<String, @Nullable ActiveKind> kinds, EntityJournal journal, NodeLease lease, InstantSource clock) {
+        this(kinds, journal, lease, clock, new ExecutedWrites(), new ReadableObjects(lease));
+    }
+}

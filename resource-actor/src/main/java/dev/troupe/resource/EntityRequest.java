@@ -1,0 +1,148 @@
+package dev.troupe.resource;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.resource.ObjectCommand.Reply;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One read or write on its way to an entity. It is sent again while there is no answer, because Cluster Sharding drops
+ * messages to a shard that moves. The answer to any of the messages counts: while the database is down, the first one
+ * comes after the second message.
+ */
+final class EntityRequest {
+    /** When clients should try again. */
+    static final int RETRY_SECONDS = 1;
+
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(50);
+
+    /**
+     * How long a request waits here for the lease of the object's node. Busy machines renew their leases late, and
+     * clients retry only a few times. After this time the client receives a 503 response.
+     */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /** How often a message without an answer is sent again. Some clients give up after three seconds. */
+    private static final Duration ATTEMPT = Duration.ofMillis(500);
+
+    private final ActorSystem<?> system;
+    private final ActorRef<ShardingEnvelope<ObjectCommand>> region;
+    private final ResourceKey key;
+    private final @Nullable WriteRequest request;
+    private final String id;
+    private final Instant began;
+    private final Instant deadline;
+    private final InstantSource clock;
+    private final CompletableFuture<Reply> result = new CompletableFuture<>();
+    private volatile @Nullable Cancellable next;
+
+    /** @param request null for a read */
+    EntityRequest(
+            ActorSystem<?> system,
+            ActorRef<ShardingEnvelope<ObjectCommand>> region,
+            ResourceKey key,
+            @Nullable WriteRequest request,
+            Instant deadline,
+            InstantSource clock) {
+        this.system = system;
+        this.region = region;
+        this.key = key;
+        this.request = request;
+        this.id = request == null ? "" : UUID.randomUUID().toString();
+        this.began = clock.instant();
+        this.deadline = deadline;
+        this.clock = clock;
+    }
+
+    /** Completes on a thread of the actors, which needs no switch to a further one. */
+    CompletionStage<Reply> start() {
+        send();
+        return result;
+    }
+
+    /**
+     * How long to wait for the answer to each message. A JSON patch is sent only once: at the shard's next node it may
+     * change the object a second time, for example append to a list.
+     *
+     * @param request null for a read
+     * @param left the time until the request's deadline
+     */
+    static Duration attempt(@Nullable WriteRequest request, Duration left) {
+        return request instanceof WriteRequest.Patch patch && patch.type() == WriteRequest.PatchType.JSON
+                ? left
+                : ATTEMPT;
+    }
+
+    private void send() {
+        if (result.isDone()) {
+            return;
+        }
+        Duration left = clock.instant().until(deadline);
+        Duration attempt = attempt(request, left);
+        if (attempt.plus(SHORTEST_WAIT).compareTo(left) < 0) {
+            sendAfter(attempt);
+        }
+        AskPattern.ask(
+                        region,
+                        this::message,
+                        left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left,
+                        system.scheduler())
+                .whenCompleteAsync(this::answered, system.executionContext());
+    }
+
+    private ShardingEnvelope<ObjectCommand> message(ActorRef<Reply> replyTo) {
+        return new ShardingEnvelope<>(
+                key.path(),
+                request == null ? new ObjectCommand.Read(replyTo) : new ObjectCommand.Write(request, id, replyTo));
+    }
+
+    private void sendAfter(Duration wait) {
+        try {
+            next = system.scheduler().scheduleOnce(wait, this::send, system.executionContext());
+        } catch (IllegalStateException stopped) {
+            result.completeExceptionally(unanswered(stopped));
+        }
+    }
+
+    private void answered(Reply reply, @Nullable Throwable failure) {
+        Cancellable planned = next;
+        if (planned != null) {
+            planned.cancel();
+        }
+        if (failure != null) {
+            result.completeExceptionally(unanswered(failure));
+        } else if (reply instanceof ObjectCommand.Unsure && mayWaitForLease()) {
+            sendAfter(PAUSE);
+        } else {
+            result.complete(reply);
+        }
+    }
+
+    private boolean mayWaitForLease() {
+        Instant then = clock.instant().plus(PAUSE);
+        return then.isBefore(began.plus(PATIENCE)) && then.isBefore(deadline);
+    }
+
+    private static ApiException unanswered(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        return cause instanceof TimeoutException
+                ? ApiException.timeout("the object's entity did not answer in time", RETRY_SECONDS)
+                : ApiException.unavailable("cannot reach the object's entity: " + Failures.text(cause), RETRY_SECONDS);
+    }
+}
