@@ -98,7 +98,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /** The address of the server that runs in a directory, without starting or changing anything. */
-    static Optional<DatabaseAddress> running(Path directory) throws IOException {
+    public static Optional<DatabaseAddress> running(Path directory) throws IOException {
         Optional<PostmasterFile> running = PostmasterFile.read(directory.resolve("data"));
         return running.isEmpty()
                 ? Optional.empty()

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The current objects in key order. One thread writes, any number of threads read. */
 final class ObjectTable {
-    /** Sorts before every name and directly after the namespace to which it is appended. */
+    /** Sorts before every name. */
     private static final String LOWEST = "\0";
 
     private final ConcurrentHashMap<String, ConcurrentSkipListMap<ResourceKey, StoredObject>> byResource =
@@ -52,7 +52,11 @@ final class ObjectTable {
     /** The matching objects in key order; concurrent changes may or may not be included. */
     List<StoredObject> matching(FeedFilter filter) {
         List<StoredObject> found = new ArrayList<>();
+        String namespace = filter.namespace();
         for (StoredObject object : candidates(filter)) {
+            if (namespace != null && !namespace.equals(object.key().namespace())) {
+                break;
+            }
             if (filter.test(object)) {
                 found.add(object);
             }
@@ -67,6 +71,7 @@ final class ObjectTable {
         return all;
     }
 
+    /** Begins at the filter's namespace. An upper bound would cost a comparison of whole keys for each object. */
     private Collection<StoredObject> candidates(FeedFilter filter) {
         ConcurrentNavigableMap<ResourceKey, StoredObject> objects = byResource.get(filter.resource());
         if (objects == null) {
@@ -80,9 +85,7 @@ final class ObjectTable {
             return object == null ? List.of() : List.of(object);
         }
         if (namespace != null) {
-            objects = objects.subMap(
-                    new ResourceKey(filter.resource(), namespace, LOWEST),
-                    new ResourceKey(filter.resource(), namespace + LOWEST, LOWEST));
+            objects = objects.tailMap(new ResourceKey(filter.resource(), namespace, LOWEST));
         }
         return objects.values();
     }

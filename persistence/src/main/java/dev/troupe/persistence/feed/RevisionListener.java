@@ -30,6 +30,9 @@ public final class RevisionListener implements AutoCloseable {
     /** The maximum time without an answer to a trivial query. */
     private static final int ANSWER_MILLIS = 3_000;
 
+    /** Rows arrive without their announcement unless their writer has failed, so many announcements are read at once. */
+    private static final Duration READ_INTERVAL = Duration.ofMillis(20);
+
     private static final BackOff RETRIES = new BackOff(Duration.ofMillis(100), Duration.ofSeconds(1));
 
     private final Database database;
@@ -113,6 +116,7 @@ public final class RevisionListener implements AutoCloseable {
                 }
             }
             feed.announce(head);
+            LockSupport.parkNanos(READ_INTERVAL.toNanos());
         }
     }
 

@@ -26,6 +26,20 @@ final class SubscriptionIndex {
     /** An index key; {@code value} is empty for whole resources. */
     private record Place(String resource, By by, String value) {
 
+        /** Written out: the client compiler does not inline those of records, and each row calls them five times. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Place place
+                    && by == place.by
+                    && value.equals(place.value)
+                    && resource.equals(place.resource);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * resource.hashCode() + value.hashCode()) + by.ordinal();
+        }
+
         static Place of(FeedFilter filter) {
             String namespace = filter.namespace();
             String name = filter.name();

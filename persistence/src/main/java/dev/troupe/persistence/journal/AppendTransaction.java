@@ -30,7 +30,8 @@ final class AppendTransaction implements AutoCloseable {
 
     /**
      * A node that is suspended while it holds the lock would block the writes of all nodes; the server ends its
-     * transaction after this time. A running node needs less than a millisecond between its statements.
+     * transaction after this time. A running node needs less than a millisecond between its statements. The
+     * limit applies only between round trips, so the lock and the rows must not be sent in one.
      */
     private static final int MAX_PAUSE_MILLIS = 2000;
 

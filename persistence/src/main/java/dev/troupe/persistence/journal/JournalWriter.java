@@ -6,12 +6,11 @@ import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.AppendTransaction.RowRefused;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.trace.Tracing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,12 +27,14 @@ public final class JournalWriter implements AutoCloseable {
     /** During an outage writes fail immediately, and this is the interval of attempts to reconnect. */
     private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final BlockingQueue<WriteJob> queue = new LinkedBlockingQueue<>();
+    private static final Duration BATCH_WAIT = Duration.ofMillis(2);
+
+    private final WriteBatches queue;
     private final AppendTransaction transaction;
     private final CommitListener listener;
-    private final int maxBatchRows;
     private final Thread thread;
     private volatile boolean open = true;
+    private int inProgress;
     private long notBefore;
     private JournalException.@Nullable Unavailable lastFailure;
 
@@ -42,7 +43,7 @@ public final class JournalWriter implements AutoCloseable {
      */
     public JournalWriter(Database database, RowCipher cipher, int maxBatchRows, CommitListener listener) {
         this.transaction = new AppendTransaction(database, cipher);
-        this.maxBatchRows = maxBatchRows;
+        this.queue = new WriteBatches(maxBatchRows, BATCH_WAIT);
         this.listener = listener;
         this.thread = Thread.ofPlatform().daemon().name("troupe-journal").start(this::run);
     }
@@ -68,10 +69,10 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     private void run() {
-        List<WriteJob> batch = new ArrayList<>();
         while (open) {
+            List<WriteJob> batch = List.of();
             try {
-                take(batch);
+                batch = queue.take(inProgress);
                 write(batch);
             } catch (InterruptedException e) {
                 break; // closed
@@ -80,24 +81,9 @@ public final class JournalWriter implements AutoCloseable {
                 JournalException failure = new JournalException.Unavailable(Failures.text(e), true);
                 batch.forEach(job -> job.done().completeExceptionally(failure));
             }
-            batch.clear();
         }
         transaction.close();
         failRest();
-    }
-
-    private void take(List<WriteJob> batch) throws InterruptedException {
-        WriteJob first = queue.take();
-        batch.add(first);
-        int rows = first.rows().size();
-        while (rows < maxBatchRows) {
-            WriteJob next = queue.poll();
-            if (next == null) {
-                break;
-            }
-            batch.add(next);
-            rows += next.rows().size();
-        }
     }
 
     private void write(List<WriteJob> batch) {
@@ -156,6 +142,7 @@ public final class JournalWriter implements AutoCloseable {
         long began = System.nanoTime();
         long head = transaction.append(rows);
         JournalMetrics.committed(rows.size(), System.nanoTime() - began);
+        inProgress = jobs.size() + queue.size();
         lastFailure = null;
         Failpoints.afterCommit();
         long first = head - rows.size() + 1;
@@ -193,8 +180,6 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     private void failRest() {
-        List<WriteJob> rest = new ArrayList<>();
-        queue.drainTo(rest);
-        fail(rest, new JournalException.Unavailable("this node is stopping", false));
+        fail(queue.poll(Integer.MAX_VALUE), new JournalException.Unavailable("this node is stopping", false));
     }
 }

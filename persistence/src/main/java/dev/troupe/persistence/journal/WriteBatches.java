@@ -1,0 +1,97 @@
+package dev.troupe.persistence.journal;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Collects the writes for the next commit. A commit costs as much processor time as a dozen of its rows, so few large
+ * batches are better than many small ones.
+ *
+ * <p>Clients that have just received their responses are likely to write again. So a batch waits a moment until it has as
+ * many writes as were in progress at the end of the last commit. A single client never waits, and neither does the
+ * first write after a pause.
+ */
+final class WriteBatches {
+    private final Lock lock = new ReentrantLock();
+    private final Condition enough = lock.newCondition();
+    private final Queue<WriteJob> jobs = new ArrayDeque<>();
+    private final int maxRows;
+    private final long waitNanos;
+
+    /** The number of jobs for which the writer waits. */
+    private int wanted = 1;
+
+    /**
+     * @param maxRows the maximum number of rows in a batch, unless a single job has more
+     * @param wait how long a batch waits at most
+     */
+    WriteBatches(int maxRows, Duration wait) {
+        this.maxRows = maxRows;
+        this.waitNanos = wait.toNanos();
+    }
+
+    void add(WriteJob job) {
+        lock.lock();
+        try {
+            jobs.add(job);
+            if (jobs.size() >= wanted) {
+                enough.signal();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    int size() {
+        lock.lock();
+        try {
+            return jobs.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Waits for the next batch, which is never empty.
+     *
+     * @param expected the number of jobs that were in progress at the end of the last commit
+     */
+    List<WriteJob> take(int expected) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            wanted = Math.min(expected, maxRows);
+            for (long left = waitNanos; left > 0 && jobs.size() < wanted; ) {
+                left = enough.awaitNanos(left);
+            }
+            wanted = 1;
+            while (jobs.isEmpty()) {
+                enough.await();
+            }
+            return poll(maxRows);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Removes the oldest jobs, until they have that many rows. */
+    List<WriteJob> poll(int mostRows) {
+        lock.lock();
+        try {
+            List<WriteJob> batch = new ArrayList<>();
+            for (int rows = 0;
+                    rows < mostRows && !jobs.isEmpty();
+                    rows += batch.getLast().rows().size()) {
+                batch.add(jobs.remove());
+            }
+            return batch;
+        } finally {
+            lock.unlock();
+        }
+    }
+}
