@@ -38,6 +38,7 @@ import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
@@ -171,7 +172,7 @@ final class ApiHandler {
         HttpServerRequest request = exchange.request();
         UserInfo caller =
                 exchange.audit().actsAs(impersonation.caller(user, request.headers(), info, exchange.query()));
-        if (!caller.equals(Authenticator.ANONYMOUS)) {
+        if (!caller.user().equals(Authenticator.ANONYMOUS.user())) {
             connections.known(request.connection());
         }
         RequestTimeout.check(info, exchange.query());
@@ -294,7 +295,9 @@ final class ApiHandler {
             RequestContext exchange, RequestInfo info, ServedResource resource, UserInfo caller, byte[] body) {
         HttpServerRequest request = exchange.request();
         ApiRequest.Headers headers = new ApiRequest.Headers(
-                request.getHeader("Accept"), request.getHeader("Content-Type"), request.getHeader("User-Agent"));
+                request.getHeader(HttpHeaders.ACCEPT),
+                request.getHeader(HttpHeaders.CONTENT_TYPE),
+                request.getHeader(HttpHeaders.USER_AGENT));
         return new ApiRequest(info, resource, exchange.query(), caller, headers, exchange.origin(), body);
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.apiserver;
 import dev.troupe.apiserver.admission.AuditAnnotations;
 import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
+import dev.troupe.apiserver.http.Http2Flushes;
 import dev.troupe.apiserver.http.UpgradablePosts;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.limit.RequestLimits;
@@ -205,6 +206,7 @@ public final class ApiServer {
             Future<HttpServer> listening = vertx.createHttpServer(options)
                     .connectionHandler(connection -> {
                         UpgradablePosts.install(connection);
+                        Http2Flushes.consolidate(connection);
                         Http2WritabilityWatchdog.watch(connection);
                         connections.follow(connection);
                     })

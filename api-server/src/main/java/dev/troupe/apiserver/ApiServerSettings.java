@@ -46,7 +46,8 @@ public record ApiServerSettings(
             throw new IllegalArgumentException("troupe.api.port is not a valid port: " + port);
         }
         if (eventLoops < 1) {
-            throw new IllegalArgumentException("troupe.api.event-loops must be at least 1: " + eventLoops);
+            throw new IllegalArgumentException(
+                    "troupe.api.event-loops must be at least 1, or 0 for half of the cores: " + eventLoops);
         }
         fullAccessGroups = Set.copyOf(fullAccessGroups);
     }
@@ -58,7 +59,7 @@ public record ApiServerSettings(
                 api.getString("host"),
                 api.getInt("port"),
                 api.getString("advertised-host"),
-                api.getInt("event-loops"),
+                eventLoops(api.getInt("event-loops"), Runtime.getRuntime().availableProcessors()),
                 api.getBoolean("native-tls"),
                 Math.toIntExact(api.getBytes("max-body-size")),
                 Math.toIntExact(api.getBytes("max-head-size")),
@@ -164,5 +165,10 @@ public record ApiServerSettings(
                 admission,
                 limits,
                 newAudit);
+    }
+
+    /** @param configured 0 for half of the cores: the actors and the database need the others */
+    static int eventLoops(int configured, int cores) {
+        return configured == 0 ? Math.clamp(cores / 2, 1, 8) : configured;
     }
 }

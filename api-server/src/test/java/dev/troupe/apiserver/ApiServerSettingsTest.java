@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ApiServerSettingsTest {
     @Test
@@ -20,7 +22,7 @@ final class ApiServerSettingsTest {
                         "0.0.0.0",
                         6443,
                         "",
-                        2,
+                        ApiServerSettings.eventLoops(0, Runtime.getRuntime().availableProcessors()),
                         true,
                         3 * 1024 * 1024,
                         128 * 1024,
@@ -132,5 +134,11 @@ final class ApiServerSettingsTest {
         assertThat(settings.advertising("10.0.0.9").advertising("10.0.0.8").advertisedHost())
                 .isEqualTo("10.0.0.9");
         assertThat(settings.advertising("10.0.0.9").advertising("")).isEqualTo(settings.advertising("10.0.0.9"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, 1", "0, 2, 1", "0, 8, 4", "0, 32, 8", "3, 2, 3"})
+    void eventLoopsFollowTheMachine(int configured, int cores, int expected) {
+        assertThat(ApiServerSettings.eventLoops(configured, cores)).isEqualTo(expected);
     }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
@@ -126,8 +127,8 @@ public final class ReverseProxy {
      * requests would bypass all checks here.
      */
     public static boolean asksForUpgrade(HttpServerRequest request) {
-        String connection = request.getHeader("Connection");
-        String upgrade = request.getHeader("Upgrade");
+        String connection = request.getHeader(HttpHeaders.CONNECTION);
+        String upgrade = request.getHeader(HttpHeaders.UPGRADE);
         return request.version() == HttpVersion.HTTP_1_1
                 && upgrade != null
                 && !upgrade.toLowerCase(Locale.ROOT).contains("h2c")

@@ -82,7 +82,7 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
     /** Begins the trail of a request, before its authentication. */
     public AuditTrail follow(RequestContext exchange, RequestInfo info) {
         String id = RequestContext.sentId(exchange.request());
-        exchange.request().response().putHeader(RequestContext.ID_HEADER, id);
+        RequestContext.ID_HEADER.respond(exchange.request(), id);
         return new AuditedRequest(this, exchange, info, id, Authenticator.ANONYMOUS, isLasting(info));
     }
 

@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.history.HistoryHandler;
+import dev.troupe.apiserver.http.HeaderName;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.http.Turn;
 import dev.troupe.apiserver.limit.RequestLimits;
@@ -17,8 +18,6 @@ import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,8 @@ import java.util.function.LongSupplier;
  * thread. Watches return their seats when the existing objects are sent; streams from pods and proxied requests need none.
  */
 public final class FlowControl {
-    private static final CharSequence SCHEMA_UID = HttpHeaders.createOptimized("X-Kubernetes-PF-FlowSchema-UID");
-    private static final CharSequence LEVEL_UID = HttpHeaders.createOptimized("X-Kubernetes-PF-PriorityLevel-UID");
+    private static final HeaderName SCHEMA_UID = HeaderName.of("X-Kubernetes-PF-FlowSchema-UID");
+    private static final HeaderName LEVEL_UID = HeaderName.of("X-Kubernetes-PF-PriorityLevel-UID");
     private static final int OK = 200;
 
     private final RequestLimits limits;
@@ -99,8 +98,8 @@ public final class FlowControl {
         }
         FlowConfiguration.Route route = configuration.route(info, caller);
         PriorityLevel level = route.level();
-        HttpServerResponse response = exchange.request().response();
-        response.putHeader(SCHEMA_UID, route.schema().uid()).putHeader(LEVEL_UID, level.uid());
+        SCHEMA_UID.respond(exchange.request(), route.schema().uid());
+        LEVEL_UID.respond(exchange.request(), level.uid());
         int seats = level.exempt() ? 1 : Math.min(level.maxWidth(), costs.of(info, exchange.query()));
         long flow = FlowHash.of(seed, route.schema().name(), route.schema().flow(info, caller));
         WaitingExchange waiting = new WaitingExchange(exchange, next);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
+import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,12 +12,13 @@ import java.util.List;
 /**
  * Assigns requests to a priority level, and to flows that share the level fairly.
  *
- * @param uid empty if the object does not exist
+ * @param uid encoded for headers; empty if the object does not exist
  * @param precedence the lowest of all matching schemas decides
  * @param level the name of the priority level
  * @param distinguisher {@code ByUser}, {@code ByNamespace}, or empty if all requests are one flow
  */
-record FlowSchema(String name, String uid, int precedence, String level, String distinguisher, List<FlowRule> rules) {
+record FlowSchema(
+        String name, CharSequence uid, int precedence, String level, String distinguisher, List<FlowRule> rules) {
     /** The order in which schemas are tried. */
     static final Comparator<FlowSchema> ORDER =
             Comparator.comparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
@@ -27,7 +29,7 @@ record FlowSchema(String name, String uid, int precedence, String level, String 
         spec.path("rules").forEach(rule -> rules.add(FlowRule.of(rule)));
         return new FlowSchema(
                 Json.text(schema.path("metadata"), "name"),
-                Json.text(schema.path("metadata"), "uid"),
+                HttpHeaders.createOptimized(Json.text(schema.path("metadata"), "uid")),
                 spec.path("matchingPrecedence").asInt(),
                 Json.text(spec.path("priorityLevelConfiguration"), "name"),
                 Json.text(spec.path("distinguisherMethod"), "type"),

@@ -2,20 +2,27 @@ package dev.troupe.apiserver.flowcontrol;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import io.vertx.core.http.HttpHeaders;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A PriorityLevelConfiguration with its seats.
  *
- * @param uid empty if the object does not exist
+ * @param uid encoded for headers; empty if the object does not exist
  * @param exempt whether its requests never wait
  * @param seats the nominal number, and its range when levels lend seats to each other
  * @param maxWidth the most seats that one request may take
  * @param queues are kept when the configuration changes
  */
 record PriorityLevel(
-        String name, String uid, boolean exempt, Seats seats, int maxWidth, FairQueues queues, RetryAfter retryAfter) {
+        String name,
+        CharSequence uid,
+        boolean exempt,
+        Seats seats,
+        int maxWidth,
+        FairQueues queues,
+        RetryAfter retryAfter) {
     private static final double PERCENT = 100;
 
     /** The most seats that a request may take in any level. */
@@ -77,7 +84,7 @@ record PriorityLevel(
         queues.configure(settings);
         return new PriorityLevel(
                 Json.text(level.path("metadata"), "name"),
-                Json.text(level.path("metadata"), "uid"),
+                HttpHeaders.createOptimized(Json.text(level.path("metadata"), "uid")),
                 exempt,
                 new Seats(nominal, Math.max(Math.min(1, nominal), nominal - lendable), nominal + borrowed),
                 width,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.ProtobufEncoder;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +29,15 @@ enum JsonFormat {
             .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS));
 
     static JsonFormat of(HttpServerRequest request, Query query) {
-        String accept = request.getHeader("Accept");
+        String accept = request.getHeader(HttpHeaders.ACCEPT);
         if (accept != null && (accept.contains("yaml") || accept.contains("protobuf"))) {
             JsonFormat other = otherThanJson(accept);
             if (other != null) {
                 return other;
             }
         }
-        boolean pretty = query.has("pretty") ? query.flag("pretty") : isPerson(request.getHeader("User-Agent"));
+        boolean pretty =
+                query.has("pretty") ? query.flag("pretty") : isPerson(request.getHeader(HttpHeaders.USER_AGENT));
         return pretty ? PRETTY : COMPACT;
     }
 

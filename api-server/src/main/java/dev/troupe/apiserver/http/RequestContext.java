@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -28,7 +29,12 @@ public final class RequestContext {
     private static final Logger LOG = LoggerFactory.getLogger(RequestContext.class);
 
     /** The header with a request's id, in requests and responses. */
-    public static final String ID_HEADER = "Audit-ID";
+    public static final HeaderName ID_HEADER = HeaderName.of("Audit-ID");
+
+    private static final HeaderName CONTENT_TYPE = HeaderName.of("Content-Type");
+    private static final HeaderName CACHE_CONTROL = HeaderName.of("Cache-Control");
+    private static final CharSequence JSON = HttpHeaders.createOptimized(Answer.JSON);
+    private static final CharSequence NO_CACHE = HttpHeaders.createOptimized("no-cache, private");
 
     private static final int INTERNAL_ERROR = 500;
     private static final int TOO_LARGE = 413;
@@ -127,28 +133,28 @@ public final class RequestContext {
 
     /** The id that the client or the audit log has given the request; null if neither has. */
     private @Nullable String knownId() {
-        String known = request.response().headers().get(ID_HEADER);
-        String id = known == null ? request.getHeader(ID_HEADER) : known;
+        String known = request.response().headers().get(ID_HEADER.lowerCase());
+        String id = known == null ? request.getHeader(ID_HEADER.lowerCase()) : known;
         return id == null || id.isEmpty() ? null : id;
     }
 
     /** Identifies the request in the node's log and the audit log. The client gets it too, or has sent it. */
     public String id() {
         HttpServerResponse response = request.response();
-        String known = response.headers().get(ID_HEADER);
+        String known = response.headers().get(ID_HEADER.lowerCase());
         if (known != null) {
             return known;
         }
         String id = sentId(request);
         if (!response.headWritten()) {
-            response.headers().set(ID_HEADER, id);
+            ID_HEADER.respond(request, id);
         }
         return id;
     }
 
     /** The id that the client has sent, or a new one. */
     public static String sentId(HttpServerRequest request) {
-        String sent = request.getHeader(ID_HEADER);
+        String sent = request.getHeader(ID_HEADER.lowerCase());
         return sent == null || sent.isEmpty() ? UUID.randomUUID().toString() : sent;
     }
 
@@ -247,8 +253,8 @@ public final class RequestContext {
         HttpServerResponse response = request.response();
         byte[] body = answer.body();
         response.setStatusCode(answer.code());
-        response.putHeader("Content-Type", answer.contentType());
-        response.putHeader("Cache-Control", "no-cache, private");
+        CONTENT_TYPE.respond(request, answer.contentType().equals(Answer.JSON) ? JSON : answer.contentType());
+        CACHE_CONTROL.respond(request, NO_CACHE);
         warn(answer.warnings());
         for (Map.Entry<String, String> header : answer.headers().entrySet()) {
             response.putHeader(header.getKey(), header.getValue());

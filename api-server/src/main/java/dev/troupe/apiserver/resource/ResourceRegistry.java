@@ -18,7 +18,21 @@ import org.jspecify.annotations.Nullable;
 
 /** All served resources, by group, version and plural. */
 public final class ResourceRegistry {
-    private record Place(String group, String version, String plural) {}
+    private record Place(String group, String version, String plural) {
+        /** Written out: the client compiler does not inline those of records, and each request calls them. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Place place
+                    && plural.equals(place.plural)
+                    && group.equals(place.group)
+                    && version.equals(place.version);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * plural.hashCode() + group.hashCode();
+        }
+    }
 
     private final Kinds kinds;
     private final Conversions conversions;

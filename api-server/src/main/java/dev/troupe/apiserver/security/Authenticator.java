@@ -3,6 +3,7 @@ package dev.troupe.apiserver.security;
 import dev.troupe.api.ApiException;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.security.cert.Certificate;
 import java.time.InstantSource;
@@ -96,7 +97,7 @@ public final class Authenticator {
     }
 
     private static Optional<String> token(HttpServerRequest request) {
-        String header = request.getHeader("Authorization");
+        String header = request.getHeader(HttpHeaders.AUTHORIZATION);
         return header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 ? Optional.of(header.substring(BEARER.length()).trim())
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.security;
 
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.net.URI;
@@ -21,7 +22,7 @@ final class ForeignPages {
 
     /** Whether another website has caused this request. Browsers name the website in the header {@code Origin}. */
     static boolean caused(HttpServerRequest request) {
-        String origin = request.getHeader("Origin");
+        String origin = request.getHeader(HttpHeaders.ORIGIN);
         return origin != null && !isOwn(origin, request.authority());
     }
 

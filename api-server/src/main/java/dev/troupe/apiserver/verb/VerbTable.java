@@ -11,14 +11,14 @@ import java.util.Map;
 public final class VerbTable {
     private static final String NOT_ALLOWED = "the server does not allow this method on the requested resource";
 
-    private record Place(String subresource, String verb) {}
+    /** By subresource and verb. */
+    private final Map<String, Map<String, Verb>> verbs = new HashMap<>();
 
-    private final Map<Place, Verb> verbs = new HashMap<>();
     private final Map<String, Verb> unstored = new HashMap<>();
 
     /** @param subresource empty for the objects themselves */
     public VerbTable put(String subresource, String verb, Verb serving) {
-        verbs.put(new Place(subresource, verb), serving);
+        verbs.computeIfAbsent(subresource, first -> new HashMap<>()).put(verb, serving);
         return this;
     }
 
@@ -40,7 +40,9 @@ public final class VerbTable {
             checkSubresource(info, kind);
         }
         Verb own = unstored.get(kind.resource());
-        Verb verb = own != null ? own : verbs.get(new Place(info.subresource(), info.verb()));
+        Verb verb = own != null
+                ? own
+                : verbs.getOrDefault(info.subresource(), Map.of()).get(info.verb());
         if (verb == null) {
             throw ApiException.methodNotAllowed(NOT_ALLOWED);
         }

@@ -10,6 +10,7 @@ import dev.troupe.service.ingress.plan.RequestPath;
 import dev.troupe.service.ingress.plan.RoutingTable;
 import dev.troupe.service.ingress.plan.ServiceBackendRef;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.util.List;
@@ -23,6 +24,13 @@ final class IngressHandler {
     private static final int UNAVAILABLE = 503;
     private static final int GATEWAY_TIMEOUT = 504;
     private static final int MOST_TRIED = 3;
+    private static final CharSequence FORWARDED = HttpHeaders.createOptimized("Forwarded");
+    private static final CharSequence HOST = HttpHeaders.createOptimized("Host");
+    private static final CharSequence FORWARDED_HOST = HttpHeaders.createOptimized("X-Forwarded-Host");
+    private static final CharSequence FORWARDED_FOR = HttpHeaders.createOptimized("X-Forwarded-For");
+    private static final CharSequence REAL_IP = HttpHeaders.createOptimized("X-Real-IP");
+    private static final CharSequence FORWARDED_PROTO = HttpHeaders.createOptimized("X-Forwarded-Proto");
+    private static final CharSequence FORWARDED_PORT = HttpHeaders.createOptimized("X-Forwarded-Port");
 
     private final RoutingTable routes;
     private final BackendTable backends;
@@ -69,17 +77,17 @@ final class IngressHandler {
     /** The client's headers, without those about other clients or proxies before it, which are not trusted. */
     private static MultiMap headers(HttpServerRequest request) {
         MultiMap headers = HopByHopHeaders.of(request.headers());
-        headers.remove("Expect");
-        headers.remove("Forwarded");
+        headers.remove(HttpHeaders.EXPECT);
+        headers.remove(FORWARDED);
         HostAndPort authority = request.authority();
         if (authority != null) {
-            headers.set("Host", authority.toString()).set("X-Forwarded-Host", authority.toString());
+            headers.set(HOST, authority.toString()).set(FORWARDED_HOST, authority.toString());
         }
         String client = request.remoteAddress().hostAddress();
-        return headers.set("X-Forwarded-For", client)
-                .set("X-Real-IP", client)
-                .set("X-Forwarded-Proto", request.isSSL() ? "https" : "http")
-                .set("X-Forwarded-Port", Integer.toString(request.localAddress().port()));
+        return headers.set(FORWARDED_FOR, client)
+                .set(REAL_IP, client)
+                .set(FORWARDED_PROTO, request.isSSL() ? "https" : "http")
+                .set(FORWARDED_PORT, Integer.toString(request.localAddress().port()));
     }
 
     private static void refuse(HttpServerRequest request, ProxyFailure failure) {
