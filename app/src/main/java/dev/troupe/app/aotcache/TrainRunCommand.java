@@ -1,11 +1,13 @@
 package dev.troupe.app.aotcache;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.local.Installation;
 import dev.troupe.app.node.NodeServer;
+import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,7 +19,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code troupe train-run DIR}: runs a node with simulated containers on the loopback, uses it, and ends. */
+/** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
 @Command(name = "train-run", hidden = true, description = "Runs a node for some seconds; train calls this.")
 public final class TrainRunCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "A folder for the node's state, which the caller removes.")
@@ -29,40 +31,63 @@ public final class TrainRunCommand implements Callable<Integer> {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path pki = directory.resolve("pki");
         Pki identities = Pki.open(pki, List.of("127.0.0.1"), List.of("train"), Instant.now());
-        NodeIdentity.open(
-                directory.resolve("node"),
-                identities.authority(),
-                "train",
-                List.of("127.0.0.1"),
-                NodeIdentity.Role.CONTROL,
-                Instant.now());
-        Config config = ConfigFactory.parseMap(settings(pki))
-                .withFallback(ConfigFactory.load())
-                .resolve();
-        NodeServer node = NodeServer.start(config);
-        new TrainingWorkload("https://127.0.0.1:" + node.port(), identities).run();
+        NodeServer node = start(1, identities, Map.of());
+        String server = "https://127.0.0.1:" + node.port();
+        new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1).objects();
+        TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2);
+        workload.objects();
+        DatabaseAddress database =
+                EmbeddedPostgres.running(directory.resolve("database")).orElseThrow();
+        NodeServer second = start(
+                2,
+                identities,
+                Map.of(
+                        "troupe.persistence.database",
+                        database.jdbcUrl(),
+                        "troupe.persistence.user",
+                        database.user(),
+                        "troupe.persistence.password",
+                        database.password()));
+        workload.pods();
+        second.stop();
         TrainingClasses.load(Path.of(Installation.current().classPath()).resolveSibling("lib"), directory);
         node.stop();
         return 0;
     }
 
-    private Map<String, Object> settings(Path pki) {
+    private NodeServer start(int number, Pki identities, Map<String, String> database) throws Exception {
+        String name = "train-" + number;
+        NodeIdentity.open(
+                directory.resolve(name).resolve("node"),
+                identities.authority(),
+                name,
+                List.of("127.0.0.1"),
+                NodeIdentity.Role.CONTROL,
+                Instant.now());
+        Map<String, Object> settings = settings(name, directory.resolve(name));
+        settings.put("troupe.machine.pod-subnet", "10.17." + number + ".0/24");
+        settings.putAll(database);
+        return NodeServer.start(ConfigFactory.parseMap(settings)
+                .withFallback(ConfigFactory.load())
+                .resolve());
+    }
+
+    private Map<String, Object> settings(String name, Path own) {
         Map<String, Object> settings = new HashMap<>();
-        settings.put("troupe.machine.name", "train");
+        settings.put("troupe.machine.name", name);
         settings.put("troupe.machine.address", "127.0.0.1");
-        settings.put("troupe.machine.data", directory.toString());
-        settings.put("troupe.machine.pki", pki.toString());
-        settings.put("troupe.machine.ready-file", directory.resolve("ready").toString());
+        settings.put("troupe.machine.data", own.toString());
+        settings.put("troupe.machine.pki", directory.resolve("pki").toString());
+        settings.put("troupe.machine.ready-file", own.resolve("ready").toString());
         settings.put("troupe.machine.runtime", "simulated");
         settings.put("troupe.machine.network-name", "train");
-        settings.put("troupe.machine.pod-subnet", "10.17.1.0/24");
-        settings.put("troupe.node.name", "train");
+        settings.put("troupe.node.name", name);
         settings.put("troupe.node.addresses", List.of("127.0.0.1"));
-        settings.put("troupe.node.state-directory", directory.resolve("pods").toString());
-        settings.put("troupe.node.log-directory", directory.resolve("logs").toString());
+        settings.put("troupe.node.state-directory", own.resolve("pods").toString());
+        settings.put("troupe.node.log-directory", own.resolve("logs").toString());
         settings.put("troupe.node.cgroup-root", "");
-        settings.put("troupe.cluster.tls.directory", directory.resolve("node").toString());
-        settings.put("pekko.cluster.roles", List.of("control", "worker", "name-train"));
+        settings.put("troupe.cluster.tls.directory", own.resolve("node").toString());
+        settings.put("pekko.cluster.roles", List.of("control", "worker", "name-" + name));
         settings.put("troupe.api.host", "127.0.0.1");
         settings.put("troupe.api.port", 0);
         settings.put("troupe.node-access.port", 0);

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the classes that a real node needs and a training run does not, because it has no containers, no packets and no
- * other nodes. The JVM's cache contains only classes that were loaded.
+ * Loads the classes that a real node needs and a training run does not, because it has no containers and no
+ * packets. The JVM's cache contains only classes that were loaded.
  */
 final class TrainingClasses {
     private static final Logger LOG = LoggerFactory.getLogger(TrainingClasses.class);

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 
 /** The requests of a training run: a little of everything that a cluster does in its first minute. */
 final class TrainingWorkload {
-    private static final int OBJECTS = 200;
+    private static final int OBJECTS = 300;
     private static final int CLIENTS = 16;
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
@@ -35,16 +35,17 @@ final class TrainingWorkload {
     private final String server;
     private final HttpClient client;
 
-    TrainingWorkload(String server, Pki identities) {
+    TrainingWorkload(String server, Pki identities, HttpClient.Version version) {
         this.server = server;
         this.client = HttpClient.newBuilder()
                 .sslContext(identities.admin().tls(identities.authority().self().certificate(), InstantSource.system()))
                 .connectTimeout(Duration.ofSeconds(5))
-                .version(HttpClient.Version.HTTP_1_1)
+                .version(version)
                 .build();
     }
 
-    void run() throws InterruptedException, ExecutionException {
+    /** Requests of each verb. */
+    void objects() throws InterruptedException, ExecutionException {
         send("GET", "/readyz?verbose", "", "");
         send("GET", "/apis", "", "");
         send("GET", "/api/v1", "", "");
@@ -54,6 +55,11 @@ final class TrainingWorkload {
         each(i -> send("PATCH", MAPS + "/map-" + i, "{\"data\":{\"l\":\"m\"}}", "application/merge-patch+json"));
         send("GET", MAPS, "", "");
         send("GET", MAPS + "?watch=1&timeoutSeconds=1&resourceVersion=0", "", "");
+        each(i -> send("DELETE", MAPS + "/map-" + i, "", ""));
+    }
+
+    /** Work for the controllers, the scheduler and the agent. */
+    void pods() {
         send("POST", "/apis/apps/v1/namespaces/default/deployments", DEPLOYMENT, "application/json");
         for (int i = 0; i < CLIENTS; i++) {
             send("POST", PODS, POD.formatted(i), "application/json");
@@ -63,7 +69,6 @@ final class TrainingWorkload {
             send("DELETE", PODS + "/pod-" + i, "", "");
         }
         send("DELETE", "/apis/apps/v1/namespaces/default/deployments/web", "", "");
-        each(i -> send("DELETE", MAPS + "/map-" + i, "", ""));
     }
 
     private interface Step {

@@ -10,9 +10,7 @@ import java.util.List;
 /**
  * The options of a node's JVM. They follow the machine, which nodes share with the pods.
  *
- * <p>With few cores, only the client compiler and the serial collector are used. The optimizing compiler would make a
- * busy node a fifth faster after some minutes, but takes seconds of both cores and 40 MB until then. With more cores
- * the time of compiler and collector is hardly missed, and large heaps need short pauses.
+ * <p>ADR 28 gives the reasons for the choices of compiler and collector.
  */
 public final class JvmOptions {
     /** The system property for the largest heap of a local cluster's nodes, in MiB. */
@@ -29,13 +27,16 @@ public final class JvmOptions {
     private static final int LARGE_HEAP_MEBIBYTES = 1024;
 
     /**
-     * What waits for an fsync must not leave the young generation, where garbage costs nothing. A larger one would save
-     * little more, and all of it is resident.
+     * What waits for an fsync must not leave the young generation, where garbage costs nothing. A larger one has longer
+     * pauses, and all of it is resident.
      */
-    private static final int MOST_YOUNG_MEBIBYTES = 64;
+    private static final int YOUNG_MEBIBYTES = 32;
 
-    private static final int YOUNG_PART_OF_HEAP = 7;
     private static final int FIRST_OLD_MEBIBYTES = 32;
+
+    /** With these limits the optimizing compiler needs less than half of its usual time. */
+    private static final List<String> BRIEF_OPTIMIZATION =
+            List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5");
 
     private JvmOptions() {}
 
@@ -66,6 +67,8 @@ public final class JvmOptions {
     public static List<String> forTraining(Path home, Path cache) {
         List<String> options = common(home);
         options.addAll(sized(1, LEAST_HEAP_MEBIBYTES));
+        // The cache records the level of each compiled method, and those of level 1 would never be optimized.
+        options.add("-XX:TieredStopAtLevel=2");
         options.add("-XX:MaxMetaspaceSize=1g"); // writing the cache takes as much again as its classes
         options.add("-XX:AOTCacheOutput=" + cache);
         return options;
@@ -94,17 +97,21 @@ public final class JvmOptions {
             options.addAll(List.of("-XX:+UseG1GC", "-Xms128m", "-XX:ReservedCodeCacheSize=128m"));
             return options;
         }
-        long young = Math.min(heapMebibytes / YOUNG_PART_OF_HEAP, MOST_YOUNG_MEBIBYTES);
         options.addAll(List.of(
                 "-XX:+UseSerialGC",
-                "-Xmn" + young + "m",
-                "-Xms" + (young + FIRST_OLD_MEBIBYTES) + "m",
+                "-Xmn" + YOUNG_MEBIBYTES + "m",
+                "-Xms" + (YOUNG_MEBIBYTES + FIRST_OLD_MEBIBYTES) + "m",
                 // Returns memory after the first full collection, not after the fourth one.
                 "-XX:-ShrinkHeapInSteps",
-                "-XX:TieredStopAtLevel=1",
+                // What survives one collection is mostly a stored object; copying it again would only take time.
+                "-XX:MaxTenuringThreshold=1",
                 "-XX:ReservedCodeCacheSize=64m",
                 // No full collection for the code cache while less than this is used.
                 "-XX:SweeperThreshold=60"));
+        options.addAll(
+                cores > 1 && heapMebibytes > LEAST_HEAP_MEBIBYTES
+                        ? BRIEF_OPTIMIZATION
+                        : List.of("-XX:TieredStopAtLevel=1"));
         return options;
     }
 
@@ -123,8 +130,15 @@ public final class JvmOptions {
                 "-XX:+UseCompactObjectHeaders",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:MaxMetaspaceSize=160m",
+                // Returns the memory that the compilers have freed; milliseconds.
+                "-XX:TrimNativeHeapInterval=30000",
+                // Otherwise the JVM rewrites all of the cache at each start, and has its own copy in memory.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:ArchiveRelocationMode=0",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
+                // Netty would record a stack trace for a sample of its buffers.
+                "-Dio.netty.leakDetection.level=disabled",
                 "-Dtroupe.home=" + home));
     }
 }

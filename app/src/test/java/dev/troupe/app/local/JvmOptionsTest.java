@@ -2,7 +2,10 @@ package dev.troupe.app.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,16 +20,25 @@ class JvmOptionsTest {
     @CsvSource({
         // a machine with one core and 512 MB, with two cores and 2 or 24 GB; three nodes on eight cores
         "1, 224, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:TieredStopAtLevel=1",
-        "2, 512, -XX:+UseSerialGC -Xmn64m -Xms96m -XX:TieredStopAtLevel=1",
-        "2, 4096, -XX:+UseSerialGC -Xmn64m -Xms96m -XX:TieredStopAtLevel=1",
+        "2, 512, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:MaxInlineLevel=4",
+        "2, 4096, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:MaxInlineLevel=4",
         // many cores without memory; eight cores and 32 GB; 32 cores
-        "8, 512, -XX:+UseSerialGC -Xmn64m -Xms96m -XX:TieredStopAtLevel=1",
+        "8, 512, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:MaxInlineLevel=4",
         "8, 4096, -XX:+UseG1GC -Xms128m",
         "32, 4096, -XX:+UseG1GC -Xms128m",
     })
     void compilerCollectorAndHeapFollowTheMachine(int cores, long heapMebibytes, String expected) {
         List<String> options = JvmOptions.sized(cores, heapMebibytes);
         assertThat(options).contains("-Xmx" + heapMebibytes + "m").contains(expected.split(" "));
-        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(cores < 4 || heapMebibytes < 1024);
+        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(cores == 1);
+    }
+
+    /** The last option counts. With a cache from level 1, no machine would optimize the methods of a request. */
+    @Test
+    void theCacheLeavesMethodsOpenToOptimization(@TempDir Path home) {
+        assertThat(JvmOptions.forTraining(home, home.resolve("cache")))
+                .filteredOn(option -> option.startsWith("-XX:TieredStopAtLevel"))
+                .last()
+                .isEqualTo("-XX:TieredStopAtLevel=2");
     }
 }

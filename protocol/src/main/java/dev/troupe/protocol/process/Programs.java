@@ -27,7 +27,7 @@ public final class Programs {
             "SSL_CERT_DIR");
 
     /** With these a user changes a node's JVM settings for one start. */
-    private static final Set<String> JVM = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+    private static final Set<String> JVM = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private Programs() {}
 
