@@ -1,25 +1,21 @@
 package dev.troupe.benchmarks;
 
-import dev.troupe.benchmarks.client.ApiClient;
-import dev.troupe.benchmarks.client.ClusterAccess;
 import dev.troupe.benchmarks.cluster.BenchCluster;
-import dev.troupe.benchmarks.measure.Load;
 import dev.troupe.benchmarks.measure.PairedMeasurement;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The load of {@code api} on Troupe and on another cluster, in turns. */
-@Command(name = "compare", description = "The load of api on Troupe and on another cluster, in turns, as ratios.")
+/** The same loads on Troupe and on another cluster, in turns. */
+@Command(
+        name = "compare",
+        description = "Requests, watches, lists and scheduling on Troupe and on another cluster, as ratios.")
 final class CompareBenchmark implements Callable<Integer> {
-    private static final String NAMESPACES = "/api/v1/namespaces";
-    private static final int WARM_UP_PART = 10;
+    private static final int OTHER_ROUNDS = 3;
 
     @Mixin
     private BenchmarkOptions target = new BenchmarkOptions();
@@ -28,49 +24,68 @@ final class CompareBenchmark implements Callable<Integer> {
             names = "--with",
             required = true,
             paramLabel = "KUBECONFIG",
-            description = "The other cluster: the current context of this file. The load needs a namespace \"bench\""
-                    + " there, and removes what it has created.")
+            description = "The other cluster: the current context of this file. The load creates a namespace there,"
+                    + " and removes it afterwards.")
     private Path peer = Path.of("kubeconfig");
 
-    @Option(names = "--rounds", defaultValue = "3", description = "The number of rounds; the medians count.")
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            description = "The rounds of requests after the first one; the medians count.")
     private int rounds;
+
+    @Option(
+            names = "--pods",
+            paramLabel = "N",
+            description = "Also schedules this many pods, three times. Adds a Node object without a machine for every"
+                    + " six of them to both clusters, and removes them afterwards.")
+    private int pods;
+
+    private interface Round {
+        void run(ComparedCluster cluster) throws IOException, InterruptedException;
+    }
 
     @Override
     public Integer call() throws Exception {
         int count = target.count(3000);
         int callers = target.callers(32);
-        ApiClient other = new ApiClient(ClusterAccess.read(peer));
-        boolean isTheirs = other.exists(NAMESPACES + '/' + Objects.NAMESPACE);
-        try (BenchCluster cluster = target.open()) {
-            ApiClient ours = cluster.client();
-            ours.ensure(NAMESPACES, Objects.namespace());
-            other.ensure(NAMESPACES, Objects.namespace());
-            // The client's JVM is slow at first, which must not count for one of both only.
-            measure(other, new LinkedHashMap<>(), Math.max(1, count / WARM_UP_PART), callers);
-            measure(ours, new LinkedHashMap<>(), Math.max(1, count / WARM_UP_PART), callers);
-            Map<String, List<Double>> our = new LinkedHashMap<>();
-            Map<String, List<Double>> their = new LinkedHashMap<>();
-            for (int round = 0; round < rounds; round++) {
-                // The order changes, because the first of both finds the machine in another state.
-                measure(round % 2 == 0 ? other : ours, round % 2 == 0 ? their : our, count, callers);
-                measure(round % 2 == 0 ? ours : other, round % 2 == 0 ? our : their, count, callers);
-            }
-            our.forEach((name, rates) -> System.out.println("compare n=" + count + " c=" + callers + ' '
-                    + new PairedMeasurement(rates, their.getOrDefault(name, List.of())).line(name + "/s")));
-        } finally {
-            if (!isTheirs) {
-                other.delete(NAMESPACES + '/' + Objects.NAMESPACE);
+        try (ComparedCluster other = new ComparedCluster(peer, callers)) {
+            warmClient(count, callers);
+            try (BenchCluster cluster = target.open();
+                    ComparedCluster ours = new ComparedCluster(cluster.kubeconfig(), callers)) {
+                String load = "compare n=" + count + " c=" + callers;
+                compare(load + " first", 1, ours, other, each -> each.requests(count));
+                compare(load, rounds, ours, other, each -> each.requests(count));
+                compare("compare", OTHER_ROUNDS, ours, other, ComparedCluster::watchAndList);
+                if (pods > 0) {
+                    compare("compare pods=" + pods, OTHER_ROUNDS, ours, other, each -> each.schedule(pods));
+                }
             }
         }
         return 0;
     }
 
-    /** Adds the rate of each kind of request. */
-    private static void measure(ApiClient client, Map<String, List<Double>> rates, int count, int callers)
-            throws InterruptedException {
-        for (ApiBenchmark.Requests requests : ApiBenchmark.requests(client, count, callers)) {
-            Load.Result result = requests.send().demand();
-            rates.computeIfAbsent(requests.name(), first -> new ArrayList<>()).add(result.rate());
+    /** The client's JVM is slow at first. It gets a third cluster, so that the first round finds the others cold. */
+    private static void warmClient(int count, int callers) throws Exception {
+        try (BenchCluster cluster = BenchCluster.open(null, 1);
+                ComparedCluster third = new ComparedCluster(cluster.kubeconfig(), callers)) {
+            third.requests(count);
+            third.watchAndList();
         }
+    }
+
+    private static void compare(String title, int rounds, ComparedCluster ours, ComparedCluster other, Round load)
+            throws IOException, InterruptedException {
+        ours.figures().clear();
+        other.figures().clear();
+        for (int round = 0; round < rounds; round++) {
+            // The order changes, because the first of both finds the machine in another state.
+            load.run(round % 2 == 0 ? ours : other);
+            load.run(round % 2 == 0 ? other : ours);
+        }
+        ours.figures()
+                .forEach((name, figures) -> System.out.println(title
+                        + ' '
+                        + new PairedMeasurement(figures, other.figures().getOrDefault(name, List.of())).line(name)));
     }
 }

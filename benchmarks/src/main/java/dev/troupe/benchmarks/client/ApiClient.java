@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 
 /** Sends requests to any Kubernetes API, over HTTP/1.1 with one connection for each caller. */
 public final class ApiClient {
@@ -35,22 +36,26 @@ public final class ApiClient {
     private final String token;
 
     public ApiClient(Credentials credentials) {
-        this(new ClusterAccess(credentials.server(), credentials.tls(), ""));
+        this(credentials.server(), credentials.tls(), "");
     }
 
     /** A client for a cluster of any distribution. */
     public ApiClient(ClusterAccess access) {
+        this(access.server(), access.tls(), access.token());
+    }
+
+    private ApiClient(URI server, SSLContext tls, String token) {
         this(
-                access.server(),
+                server,
                 HttpClient.newBuilder()
-                        .sslContext(access.tls())
+                        .sslContext(tls)
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(Duration.ofSeconds(5))
                         .executor(Executors.newVirtualThreadPerTaskExecutor())
                         .build(),
                 TIMEOUT,
                 JSON,
-                access.token());
+                token);
     }
 
     private ApiClient(URI server, HttpClient http, Duration timeout, String accept, String token) {

@@ -16,10 +16,10 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.Collection;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Access to a cluster of any distribution, from the current context of a kubeconfig.
@@ -27,8 +27,15 @@ import javax.net.ssl.TrustManagerFactory;
  * @param server the URL of the API
  * @param tls trusts the cluster's CA, and presents the user's certificate if there is one
  * @param token the user's token; empty for a certificate
+ * @param trust the cluster's CA alone, for other implementations of TLS
+ * @param keys likewise the user's certificate; null for a token
  */
-public record ClusterAccess(URI server, SSLContext tls, String token) {
+public record ClusterAccess(
+        URI server,
+        SSLContext tls,
+        String token,
+        TrustManagerFactory trust,
+        @Nullable KeyManagerFactory keys) {
     private static final char[] NO_PASSWORD = new char[0];
 
     /** @throws IOException if the file is missing or incomplete, or the user needs a plugin or a password */
@@ -52,11 +59,10 @@ public record ClusterAccess(URI server, SSLContext tls, String token) {
         }
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(
-                    token.isEmpty() ? presenting(certificate, key) : null,
-                    trusting(authority).getTrustManagers(),
-                    null);
-            return new ClusterAccess(URI.create(Json.text(cluster, "server")), tls, token);
+            TrustManagerFactory trust = trusting(authority);
+            KeyManagerFactory keys = token.isEmpty() ? presenting(certificate, key) : null;
+            tls.init(keys == null ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return new ClusterAccess(URI.create(Json.text(cluster, "server")), tls, token, trust, keys);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("cannot use the certificates in " + kubeconfig + ": " + Failures.text(e), e);
         }
@@ -95,7 +101,7 @@ public record ClusterAccess(URI server, SSLContext tls, String token) {
         return factory;
     }
 
-    private static KeyManager[] presenting(byte[] certificate, byte[] key)
+    private static KeyManagerFactory presenting(byte[] certificate, byte[] key)
             throws GeneralSecurityException, IOException {
         KeyStore own = emptyStore();
         own.setKeyEntry(
@@ -105,7 +111,7 @@ public record ClusterAccess(URI server, SSLContext tls, String token) {
                 certificates(certificate).toArray(Certificate[]::new));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(own, NO_PASSWORD);
-        return factory.getKeyManagers();
+        return factory;
     }
 
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
