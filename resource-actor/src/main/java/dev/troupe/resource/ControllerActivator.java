@@ -1,17 +1,15 @@
 package dev.troupe.resource;
 
+import dev.troupe.controller.InformerBehavior;
+import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.PreRestart;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.typed.Cluster;
@@ -21,7 +19,7 @@ import org.apache.pekko.cluster.typed.Subscribe;
  * Wakes the entities of active kinds when a cluster starts or a member leaves, since controllers run only with their
  * entities. One instance runs in the cluster.
  */
-public final class ControllerActivator extends AbstractBehavior<ControllerActivator.Command> {
+public final class ControllerActivator extends InformerBehavior<ControllerActivator.Command> {
     /**
      * After the loss of a member, all entities are woken several times: a region that does not know about the loss yet
      * sends the first message to the lost node. Waking an entity twice does no harm.
@@ -33,10 +31,13 @@ public final class ControllerActivator extends AbstractBehavior<ControllerActiva
     private final ChangeFeed feed;
     private final Collection<String> resources;
     private final TimerScheduler<Command> timers;
-    private final List<ChangeFeed.Subscription> subscriptions;
 
     /** Messages of this actor. */
     public sealed interface Command {}
+
+    private record Changed(Change change) implements Command {}
+
+    private record Synced() implements Command {}
 
     private record MemberGone() implements Command {}
 
@@ -54,7 +55,7 @@ public final class ControllerActivator extends AbstractBehavior<ControllerActiva
             ObjectSharding objects,
             ChangeFeed feed,
             Collection<String> resources) {
-        super(context);
+        super(context, Command.class);
         this.objects = objects;
         this.feed = feed;
         this.resources = resources;
@@ -64,43 +65,34 @@ public final class ControllerActivator extends AbstractBehavior<ControllerActiva
                 .tell(Subscribe.create(
                         context.messageAdapter(ClusterEvent.MemberRemoved.class, removed -> new MemberGone()),
                         ClusterEvent.MemberRemoved.class));
-        this.subscriptions = resources.stream()
-                .map(resource -> feed.subscribe(FeedFilter.of(resource), 0, change -> {
-                    if (change.previous() == null) {
-                        objects.wake(change.object().key());
-                    }
-                }))
-                .toList();
+        follow(feed, List.copyOf(resources), Changed::new, new Synced());
         // This actor may have moved here because a member was lost.
         wakeRepeatedly();
     }
 
     @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(MemberGone.class, gone -> wakeRepeatedly())
-                .onMessage(WakeAll.class, now -> wakeAll())
-                .onSignal(PostStop.class, stopped -> closed())
-                .onSignal(PreRestart.class, restart -> closed())
-                .build();
+    protected void on(Command command) {
+        switch (command) {
+            case Changed(Change change) -> {
+                if (change.previous() == null) {
+                    objects.wake(change.object().key());
+                }
+            }
+            case Synced() -> {}
+            case MemberGone() -> wakeRepeatedly();
+            case WakeAll() -> wakeAll();
+        }
     }
 
-    private Behavior<Command> closed() {
-        subscriptions.forEach(ChangeFeed.Subscription::close);
-        return this;
-    }
-
-    private Behavior<Command> wakeRepeatedly() {
+    private void wakeRepeatedly() {
         for (Duration delay : AFTER_A_LOSS) {
             timers.startSingleTimer(delay, new WakeAll(), delay);
         }
-        return this;
     }
 
-    private Behavior<Command> wakeAll() {
+    private void wakeAll() {
         for (String resource : resources) {
             feed.list(FeedFilter.of(resource)).objects().forEach(object -> objects.wake(object.key()));
         }
-        return this;
     }
 }

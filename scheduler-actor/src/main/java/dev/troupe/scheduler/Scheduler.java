@@ -1,11 +1,11 @@
 package dev.troupe.scheduler;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Failures;
+import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.scheduler.plan.ClusterEvent;
@@ -21,20 +21,13 @@ import dev.troupe.scheduler.plan.score.Score;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.PreRestart;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * One instance runs in the cluster. If two run for a moment, entities refuse the second binding, and nodes refuse pods
  * that do not fit.
  */
-public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
+public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
     /** The number of attempts before other messages are processed. */
@@ -64,12 +57,9 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
     private final Nominations nominations;
     private final SchedulingQueue queue;
     private final SchedulingCycle cycle;
-    private final List<ChangeFeed.Subscription> subscriptions;
     private final SchedulerMetrics metrics;
 
-    /** The resources whose existing objects have not all been received yet. */
-    private final Set<String> unknown = new HashSet<>(SchedulerView.RESOURCES);
-
+    private boolean synced;
     private boolean continuing;
 
     /** Messages of this actor, from the feed and from itself. */
@@ -77,8 +67,8 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
         /** A node, a pod or a namespace has changed. */
         record Changed(Change change) implements Command {}
 
-        /** All existing objects of a resource have been received. */
-        record Synced(String resource) implements Command {}
+        /** All existing objects have been received. */
+        record Synced() implements Command {}
 
         /** A binding was accepted, or refused if {@code refusal} is not null. */
         record Bound(
@@ -113,7 +103,7 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
             ChangeFeed feed,
             EventRecorder events,
             InstantSource clock) {
-        super(actor);
+        super(actor, Command.class);
         this.settings = settings;
         this.writer = new PodWriter(settings.name(), objects, events, clock);
         this.events = events;
@@ -129,31 +119,19 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
                 settings.weights(),
                 settings.percentageOfNodesToScore(),
                 RandomGenerator.of("L64X128MixRandom"));
-        ActorRef<Command> self = actor.getSelf();
-        this.subscriptions = unknown.stream()
-                .map(kind -> feed.subscribe(FeedFilter.of(kind), 0, new Telling(self, kind)))
-                .toList();
+        follow(feed, List.copyOf(SchedulerView.RESOURCES), Command.Changed::new, new Command.Synced());
     }
 
     @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(Command.class, this::receive)
-                .onSignal(PostStop.class, stop -> closed())
-                .onSignal(PreRestart.class, restart -> closed())
-                .build();
-    }
-
-    private Behavior<Command> closed() {
-        subscriptions.forEach(ChangeFeed.Subscription::close);
+    protected void released() {
         metrics.stopped();
-        return this;
     }
 
-    private Behavior<Command> receive(Command command) {
+    @Override
+    protected void on(Command command) {
         switch (command) {
             case Command.Changed(Change change) -> view.changed(change);
-            case Command.Synced(String resource) -> unknown.remove(resource);
+            case Command.Synced() -> synced = true;
             case Command.Bound(PodInfo pod, String node, var attempt, var refusal) ->
                 bound(pod, node, attempt, refusal);
             case Command.Continue() -> continuing = false;
@@ -163,11 +141,10 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
             }
         }
         schedule();
-        return this;
     }
 
     private void schedule() {
-        if (!unknown.isEmpty() || continuing) {
+        if (!synced || continuing) {
             return;
         }
         for (int i = 0; i < CYCLES_AT_ONCE; i++) {
@@ -241,8 +218,8 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
         nodes.putPod(pod, node);
         ActorRef<Command> self = getContext().getSelf();
         writer.bind(pod, node, nodes.canVolumesMove(pod))
-                .whenComplete((written, failure) ->
-                        self.tell(new Command.Bound(pod, node, attempt, failure == null ? null : refusal(failure))));
+                .whenComplete((written, failure) -> self.tell(
+                        new Command.Bound(pod, node, attempt, failure == null ? null : ObjectWriter.refusal(failure))));
     }
 
     private void bound(PodInfo pod, String node, SchedulerMetrics.Attempt attempt, @Nullable ApiException refusal) {
@@ -290,25 +267,6 @@ public final class Scheduler extends AbstractBehavior<Scheduler.Command> {
         }
         if (!known || !pod.nominatedNode().equals(nominated == null ? "" : nominated)) {
             writer.unschedulable(pod, error.message(), nominated);
-        }
-    }
-
-    private static ApiException refusal(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof ApiException refusal ? refusal : ApiException.internal(Failures.text(cause));
-    }
-
-    /** Forwards events of the feed; runs on the feed's thread. */
-    private record Telling(ActorRef<Command> scheduler, String resource) implements ChangeFeed.Subscriber {
-        @Override
-        public void changed(Change change) {
-            scheduler.tell(new Command.Changed(change));
-        }
-
-        @Override
-        public void synced(long revision) {
-            scheduler.tell(new Command.Synced(resource));
         }
     }
 }

@@ -113,7 +113,7 @@ final class ClusterSingletons {
         started.once("certificate-signer", CertificateSigner.create(parts, pki.authority(), control.authorizer()));
         quotas.connect(started.once(
                 "resource-quota", QuotaLedger.create(parts, kinds, () -> started.lastCharge(quotas, clock))));
-        started.once("event-expiry", EventExpiry.create(parts.objects(), feed, clock));
+        started.once("event-expiry", EventExpiry.create(parts));
         started.once("controller-activator", ControllerActivator.create(objects, feed, KindRegistry.controlled(kinds)));
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         started.once("endpoints-controller", EndpointsController.create(config.getInt("troupe.api.port"), parts));

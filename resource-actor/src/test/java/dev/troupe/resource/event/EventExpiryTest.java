@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
+import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -27,7 +29,7 @@ class EventExpiryTest {
     private void start() {
         ManualTime time = ManualTime.get(testKit.system());
         clock.driving(time::timePasses);
-        testKit.spawn(EventExpiry.create(cluster, cluster, clock));
+        testKit.spawn(EventExpiry.create(new Controller.Context(cluster, cluster, new RecordedEvents(), clock)));
     }
 
     private StoredObject event(String name, String times) {

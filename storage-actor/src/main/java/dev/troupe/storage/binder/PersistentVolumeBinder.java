@@ -158,7 +158,7 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
                 : helpers.stop(HelperPods.Task.CREATE, volume);
     }
 
-    /** A claim that lost its volume is told so, and never gets another one. */
+    /** A claim that lost its volume becomes Lost, and never gets another one. */
     private CompletionStage<ReconcileResult> reconcileBound(Claim claim) {
         Volume volume = volumes.get(claim.volumeName());
         if (claim.volumeName().isEmpty()) {

@@ -2,6 +2,7 @@ package dev.troupe.service.ingress.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import java.util.SortedSet;
 
@@ -11,11 +12,8 @@ public final class IngressStatus {
 
     /** The address at which a Node serves Ingresses, empty while it is not ready. */
     public static String address(JsonNode node) {
-        for (JsonNode condition : node.at("/status/conditions")) {
-            if (Json.text(condition, "type").equals("Ready")
-                    && !Json.text(condition, "status").equals("True")) {
-                return "";
-            }
+        if (!Conditions.find(node, "Ready").isMissingNode() && !Conditions.isTrue(node, "Ready")) {
+            return "";
         }
         for (JsonNode address : node.at("/status/addresses")) {
             if (Json.text(address, "type").equals("InternalIP")) {
