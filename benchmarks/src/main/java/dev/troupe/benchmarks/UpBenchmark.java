@@ -1,10 +1,11 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.benchmarks.measure.Latencies;
+import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,6 +18,9 @@ final class UpBenchmark implements Callable<Integer> {
     @Option(names = "-n", paramLabel = "N", defaultValue = "3", description = "The number of clusters.")
     private int count;
 
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "1", description = "The number of nodes of each.")
+    private int nodes;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Latencies fresh = new Latencies();
@@ -24,9 +28,9 @@ final class UpBenchmark implements Callable<Integer> {
         for (int i = 0; i < count; i++) {
             Path directory = Files.createTempDirectory("tb").resolve("c");
             try {
-                fresh.add(run("up", "--isolated", "--dir", directory.toString()));
+                fresh.add(run("up", "--isolated", "--nodes", Integer.toString(nodes), "--dir", directory.toString()));
                 run("down", "--dir", directory.toString());
-                again.add(run("up", "--isolated", "--dir", directory.toString()));
+                again.add(run("up", "--isolated", "--nodes", Integer.toString(nodes), "--dir", directory.toString()));
             } finally {
                 run("down", "--purge", "--dir", directory.toString());
                 Files.deleteIfExists(directory.getParent());
@@ -41,13 +45,12 @@ final class UpBenchmark implements Callable<Integer> {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("troupe.home", "."), "troupe").toString());
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(Redirect.DISCARD);
-        builder.redirectError(Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("TROUPE_BUILD", "no");
         long begin = System.nanoTime();
-        int exitCode = builder.start().waitFor();
-        if (exitCode != 0) {
-            throw new IOException(String.join(" ", command) + " ended with " + exitCode);
+        Subprocess.Result result = Subprocess.run(builder, "", Duration.ofMinutes(10));
+        if (!result.ok()) {
+            throw new IOException(String.join(" ", command) + " failed: " + result.said());
         }
         return System.nanoTime() - begin;
     }

@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.measure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.process.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,22 +66,20 @@ public final class Iperf implements AutoCloseable {
 
     /** The rate at which TCP streams arrive during this time, all together, in gigabits a second. */
     public double gigabits(int streams, int seconds) throws IOException, InterruptedException {
-        Process client = new ProcessBuilder(in(
-                        clients,
-                        "iperf3",
-                        "-J",
-                        "-c",
-                        address,
-                        "-p",
-                        Integer.toString(PORT),
-                        "-P",
-                        Integer.toString(streams),
-                        "-t",
-                        Integer.toString(seconds)))
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        client.waitFor();
+        List<String> client = in(
+                clients,
+                "iperf3",
+                "-J",
+                "-c",
+                address,
+                "-p",
+                Integer.toString(PORT),
+                "-P",
+                Integer.toString(streams),
+                "-t",
+                Integer.toString(seconds));
+        String output = Subprocess.run(client, "", Subprocess.USUAL_LIMIT.plusSeconds(seconds))
+                .said();
         JsonNode received = Json.read(output).at("/end/sum_received/bits_per_second");
         if (!received.isNumber()) {
             throw new IOException("iperf3 to " + address + ": " + output.strip());

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.measure;
 
+import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,6 @@ final class Jcmd {
         Path program = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         List<String> line = new ArrayList<>(List.of(program.toString(), Long.toString(jvm)));
         line.addAll(List.of(command));
-        Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return Subprocess.run(line, "", Subprocess.USUAL_LIMIT).said();
     }
 }

@@ -1,10 +1,9 @@
 package dev.troupe.benchmarks.peer;
 
+import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,8 +21,8 @@ public final class HandMadeOverlay implements AutoCloseable {
         HandMadeOverlay made = new HandMadeOverlay();
         made.close();
         try {
-            Host.run(List.of("ip", "link", "add", "name", BETWEEN, "type", "bridge"), "");
-            Host.run(List.of("ip", "link", "set", BETWEEN, "up"), "");
+            Subprocess.output(List.of("ip", "link", "add", "name", BETWEEN, "type", "bridge"), "");
+            Subprocess.output(List.of("ip", "link", "set", BETWEEN, "up"), "");
             for (int number = 1; number <= 2; number++) {
                 node(number, 3 - number);
             }
@@ -57,14 +56,15 @@ public final class HandMadeOverlay implements AutoCloseable {
     }
 
     private static void node(int number, int other) throws IOException {
-        Host.run(List.of("ip", "netns", "add", node(number)), "");
-        Host.run(List.of("ip", "netns", "add", pod(number)), "");
-        Host.run(List.of("ip", "-batch", "-"), """
+        Subprocess.output(List.of("ip", "netns", "add", node(number)), "");
+        Subprocess.output(List.of("ip", "netns", "add", pod(number)), "");
+        Subprocess.output(List.of("ip", "-batch", "-"), """
                 link add name tb-leg-%1$d type veth peer name eth0 netns tb-node-%1$d
                 link set tb-leg-%1$d master %2$s up
                 """.formatted(number, BETWEEN));
-        Host.run(List.of("ip", "netns", "exec", node(number), "sysctl", "-q", "-w", "net.ipv4.ip_forward=1"), "");
-        Host.run(List.of("ip", "-n", node(number), "-batch", "-"), """
+        Subprocess.output(
+                List.of("ip", "netns", "exec", node(number), "sysctl", "-q", "-w", "net.ipv4.ip_forward=1"), "");
+        Subprocess.output(List.of("ip", "-n", node(number), "-batch", "-"), """
                 link set lo up
                 addr add 10.213.240.%1$d/24 dev eth0
                 link set eth0 up
@@ -80,10 +80,10 @@ public final class HandMadeOverlay implements AutoCloseable {
                 route add 10.214.%2$d.0/24 via 10.214.%2$d.0 dev vx onlink
                 """.formatted(
                         number, other, MTU_BYTES, mac(number), mac(other)));
-        Host.run(
+        Subprocess.output(
                 List.of("ip", "netns", "exec", node(number), "bridge", "-batch", "-"),
                 "fdb append %s dev vx dst 10.213.240.%d\n".formatted(mac(other), other));
-        Host.run(List.of("ip", "-n", pod(number), "-batch", "-"), """
+        Subprocess.output(List.of("ip", "-n", pod(number), "-batch", "-"), """
                 link set lo up
                 addr add 10.214.%1$d.2/24 dev eth0
                 link set eth0 up
@@ -96,7 +96,7 @@ public final class HandMadeOverlay implements AutoCloseable {
         for (int number = 1; number <= 2; number++) {
             for (String namespace : List.of(pod(number), node(number))) {
                 if (Files.exists(Path.of("/run/netns", namespace))) {
-                    Host.run(List.of("ip", "netns", "delete", namespace), "");
+                    Subprocess.output(List.of("ip", "netns", "delete", namespace), "");
                 }
             }
             // The kernel deletes a namespace's devices some time later.
@@ -107,30 +107,9 @@ public final class HandMadeOverlay implements AutoCloseable {
 
     private static void remove(String device) {
         try {
-            Host.run(List.of("ip", "link", "delete", device), "");
+            Subprocess.output(List.of("ip", "link", "delete", device), "");
         } catch (IOException notThere) {
             return;
-        }
-    }
-
-    /** Runs programs of this host. */
-    private static final class Host {
-        static void run(List<String> command, String input) throws IOException {
-            Process process = new ProcessBuilder(new ArrayList<>(command))
-                    .redirectErrorStream(true)
-                    .start();
-            try (var in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
-            }
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            try {
-                if (process.waitFor() != 0) {
-                    throw new IOException(String.join(" ", command) + ": " + output.strip());
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
-            }
         }
     }
 }

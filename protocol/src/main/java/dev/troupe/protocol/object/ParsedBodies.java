@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The trees of the objects that were read last. A change of a pod reaches a dozen controllers within milliseconds, and
- * parsing is most of what they do with it. A tree is ten times as large as its text, so the next garbage collection may
+ * parsing is most of what they do with it. A tree is many times as large as its text, so the next garbage collection may
  * remove it.
  */
 final class ParsedBodies {

@@ -65,22 +65,26 @@ public final class Subprocess {
      * @throws IOException if it cannot be started, or this thread is interrupted
      */
     public static Result run(List<String> command, String input, Duration limit) throws IOException {
+        return run(Programs.local(command), input, limit);
+    }
+
+    /** As {@link #run(List, String, Duration)}, for a program with its own environment or working directory. */
+    public static Result run(ProcessBuilder program, String input, Duration limit) throws IOException {
         // A pipe would be read by a thread that may lag behind on a busy machine, or forever if a descendant keeps it
         // open.
         Path output = Files.createTempFile("troupe", ".out");
         Path errors = Files.createTempFile("troupe", ".err");
         try {
-            return run(command, input, limit, output, errors);
+            return run(program, input, limit, output, errors);
         } finally {
             Files.delete(output);
             Files.delete(errors);
         }
     }
 
-    private static Result run(List<String> command, String input, Duration limit, Path output, Path errors)
+    private static Result run(ProcessBuilder program, String input, Duration limit, Path output, Path errors)
             throws IOException {
-        Process process = Programs.local(command)
-                .redirectOutput(output.toFile())
+        Process process = program.redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
         Thread.ofVirtual().start(() -> write(input, process.getOutputStream()));
@@ -97,7 +101,7 @@ public final class Subprocess {
         } catch (InterruptedException e) {
             kill(process);
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + command.getFirst() + " ran", e);
+            throw new IOException("interrupted while " + program.command().getFirst() + " ran", e);
         }
     }
 
