@@ -20,7 +20,6 @@ import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.node.NodeLeaseService;
@@ -142,16 +141,14 @@ public final class NodeServer {
         CompletableFuture<ResourceMetrics> metrics = new CompletableFuture<>();
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         AccessControl control = AccessControl.of(config, feed, clock);
-        ObjectSharding entities =
-                shard(system, persistence.journal(), kinds, ranges, control.roles(), context, metrics, lease, clock);
+        ObjectSharding entities = shard(system, kinds, ranges, control.roles(), context, metrics, lease, clock);
         QuotaCharges quotas = new QuotaCharges(system, clock);
         ObjectClient objects = objects(entities, control.accounts(), feed, kinds, quotas);
         ComponentAuthorizer access = new ComponentAuthorizer(control.roles(), feed, clock);
         EventRecorder events = new ObjectEventRecorder(access.check(objects, EventRecorder.NONE), clock, node.name());
         HookTable hooks = AdmissionChain.hooks(objects, feed, kinds, control.authorizer());
         context.complete(access.context(admitted(config, kinds, objects, feed, hooks, clock), events));
-        ControlCertificates.Shown own =
-                StartStep.await(opening); // first: others refuse a node whose certificate has expired
+        ControlCertificates.Shown own = StartStep.await(opening); // others would refuse an expired certificate
         Runnable leave = ClusterFormation.join(system, node.name(), persistence);
         NodeLeaseService leases = NodeLeaseSetup.start(system, config, node.name(), lease, context.join());
         ClusterSingletons services =
@@ -159,8 +156,7 @@ public final class NodeServer {
         createDefaults(objects, feed, ranges, joining, access, clock);
         NodeRuntime worker = StartStep.await(starting);
         KubeletServer endpoint = endpoint(node, own, worker, feed, clock);
-        NodeAgentHandle agent = StartStep.run(
-                () -> worker.startAgent(system, asNode(access, node, context), feed, events, lease, clock));
+        NodeAgentHandle agent = startAgent(system, worker, access, node, context.join(), lease);
         ApiServerPorts ports = new ApiServerPorts(
                 kinds,
                 own.pki(),
@@ -300,12 +296,17 @@ public final class NodeServer {
     }
 
     /** What the agent of this node writes passes admission, as what workers' agents write does. */
-    private static ObjectClient asNode(
-            ComponentAuthorizer access, NodeConfig node, CompletableFuture<Controller.Context> context) {
-        return access.checkAs(
-                UserInfo.node(node.name()),
-                context.join().objects(),
-                context.join().events());
+    private static NodeAgentHandle startAgent(
+            ActorSystem<?> system,
+            NodeRuntime worker,
+            ComponentAuthorizer access,
+            NodeConfig node,
+            Controller.Context parts,
+            LocalNodeLease lease)
+            throws Exception {
+        ObjectClient objects = access.checkAs(UserInfo.node(node.name()), parts.objects(), parts.events());
+        return StartStep.run(
+                () -> worker.startAgent(system, objects, parts.feed(), parts.events(), lease, parts.clock()));
     }
 
     /** What controllers write passes admission, as what clients write does. */
@@ -323,7 +324,6 @@ public final class NodeServer {
 
     private static ObjectSharding shard(
             ActorSystem<?> system,
-            EntityJournal journal,
             Kinds kinds,
             ServiceNetworkConfig ranges,
             RbacIndex roles,
@@ -337,7 +337,7 @@ public final class NodeServer {
                 KindRegistry.rules(() -> ranges.desk(context::join), roles),
                 KindRegistry.controllers(kinds, nodes -> metrics.thenCompose(answering -> answering.of(nodes))),
                 context::join,
-                journal,
+                Persistence.get(system).journal(),
                 lease,
                 clock);
     }

@@ -2,10 +2,12 @@ package dev.troupe.app.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.javaparser.JavaParser;
-import com.github.javaparser.ParserConfiguration;
-import com.github.javaparser.ast.CompilationUnit;
-import com.github.javaparser.ast.body.CallableDeclaration;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
+import com.sun.source.util.TreeScanner;
+import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,9 +19,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Limits the length of files and methods, and excludes unwanted content. The exceptions may only shrink. */
+@Tag("thorough")
 class TidyTest {
     private static final int MAX_FILE_LINES = 400;
     private static final int MAX_METHOD_LINES = 60;
@@ -41,26 +49,38 @@ class TidyTest {
 
     @Test
     void methodsAreShort() throws IOException {
-        // Only positions matter here, and this reads three times as fast.
-        JavaParser parser = new JavaParser(new ParserConfiguration()
-                .setLanguageLevel(ParserConfiguration.LanguageLevel.RAW)
-                .setAttributeComments(false)
-                .setStoreTokens(false));
-        Set<String> longMethods = new TreeSet<>();
-        for (Path file : sources("src/main")) {
-            CompilationUnit unit = parser.parse(file).getResult().orElseThrow();
-            for (CallableDeclaration<?> method : unit.findAll(CallableDeclaration.class).stream()
-                    .map(declaration -> (CallableDeclaration<?>) declaration)
-                    .toList()) {
-                int lines = method.getRange()
-                        .map(range -> range.end.line - range.begin.line + 1)
-                        .orElse(0);
-                if (lines > MAX_METHOD_LINES) {
-                    longMethods.add(name(file) + "#" + method.getNameAsString());
+        assertThat(longMethods(sources("src/main"))).isSubsetOf(exceptions("long-methods.txt"));
+    }
+
+    @Test
+    void findsALongMethod(@TempDir Path folder) throws IOException {
+        String body = "{" + "\n".repeat(MAX_METHOD_LINES - 1);
+        Path file = Files.writeString(
+                folder.resolve("A.java"), "class A { void fits() " + body + "} void tooLong() " + body + "\n}}");
+        assertThat(longMethods(List.of(file))).containsExactly(name(file) + "#tooLong");
+    }
+
+    private static Set<String> longMethods(List<Path> sources) throws IOException {
+        Set<String> found = new TreeSet<>();
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            JavacTask task = (JavacTask)
+                    compiler.getTask(null, files, null, null, null, files.getJavaFileObjectsFromPaths(sources));
+            SourcePositions positions = Trees.instance(task).getSourcePositions();
+            TreeScanner<Void, CompilationUnitTree> scanner = new TreeScanner<>() {
+                @Override
+                public Void visitMethod(MethodTree method, CompilationUnitTree unit) {
+                    long first = unit.getLineMap().getLineNumber(positions.getStartPosition(unit, method));
+                    long last = unit.getLineMap().getLineNumber(positions.getEndPosition(unit, method));
+                    if (last - first + 1 > MAX_METHOD_LINES) {
+                        found.add(name(files.asPath(unit.getSourceFile())) + "#" + method.getName());
+                    }
+                    return super.visitMethod(method, unit);
                 }
-            }
+            };
+            task.parse().forEach(unit -> scanner.scan(unit, unit));
         }
-        assertThat(longMethods).isSubsetOf(exceptions("long-methods.txt"));
+        return found;
     }
 
     @Test
