@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Collects the writes for the next commit. A commit costs as much processor time as a dozen of its rows, so few large
+ * Collects the writes for the next commit. A commit costs far more processor time than one of its rows, so few large
  * batches are better than many small ones.
  *
  * <p>Clients that have just received their responses are likely to write again. So a batch waits a moment until it has as
