@@ -20,6 +20,7 @@
     <module>testkit</module>
     <module>controller</module>
     <module>service-account</module>
+    <module>api-server</module>
     <module>persistence</module>
     <module>resource-actor</module>
     <module>workload-actor</module>
@@ -29,7 +30,6 @@
     <module>service-lb</module>
     <module>storage-actor</module>
     <module>vxlan-net</module>
-    <module>api-server</module>
     <module>app</module>
     <module>chaos</module>
     <module>multi-jvm-tests</module>
@@ -64,7 +64,7 @@
     <errorprone.errors>-Xep:AssertionFailureIgnored:ERROR -Xep:BadComparable:ERROR -Xep:BareDotMetacharacter:ERROR -Xep:BigDecimalEquals:ERROR -Xep:BoxingComparator:ERROR -Xep:CatchFail:ERROR -Xep:ComparableAndComparator:ERROR -Xep:DefaultCharset:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:DuplicateBranches:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsGetClass:ERROR -Xep:EqualsUnsafeCast:ERROR -Xep:ErroneousBitwiseExpression:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:FloatCast:ERROR -Xep:HidingField:ERROR -Xep:InconsistentHashCode:ERROR -Xep:IncrementInForLoopAndHeader:ERROR -Xep:InputStreamSlowMultibyteRead:ERROR -Xep:IntLongMath:ERROR -Xep:InvalidLink:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:MathAbsoluteNegative:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:MissingFail:ERROR -Xep:MissingOverride:ERROR -Xep:ModifiedButNotUsed:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:ModifySourceCollectionInStream:ERROR -Xep:NarrowCalculation:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:NonOverridingEquals:ERROR -Xep:NullOptional:ERROR -Xep:OptionalMapToOptional:ERROR -Xep:OrphanedFormatString:ERROR -Xep:StaticAssignmentInConstructor:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringCharset:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UndefinedEquals:ERROR -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:UnusedLabel:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</errorprone.errors>
     <!-- Options for the JVMs of the tests. The machine may be busy, so actors get a minute to answer. These JVMs end before
          the optimizing compiler would pay. -->
-    <surefire.argLine>-Dpekko.actor.testkit.typed.single-expect-default=1m -Djunit.jupiter.extensions.autodetection.enabled=true -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1</surefire.argLine>
+    <surefire.argLine>-Dpekko.actor.testkit.typed.single-expect-default=1m -Djunit.jupiter.extensions.autodetection.enabled=true -XX:+UseSerialGC -Xmx768m -XX:MetaspaceSize=128m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1</surefire.argLine>
   </properties>
 
   <dependencyManagement>
@@ -525,7 +525,7 @@
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-XDcompilePolicy=simple</arg>
-            <!-- Nodes run with the client compiler, which does not inline the usual concatenation by method handles. -->
+            <!-- Nodes begin with the client compiler, which does not inline the usual concatenation by method handles. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings ${errorprone.errors} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>

@@ -174,7 +174,7 @@ train() {
 make_cache() {
   [ ! -f "$program/trained" ] || return 0
   ensure_user
-  say "preparing the JVM's cache (once after a build; takes half a minute)"
+  say "preparing the JVM's cache (once after a build; takes up to a minute)"
   prepare dev.troupe.app.Main
   "${java[@]}" train || say "could not create the JVM's cache, so nodes start slowly; see $program/train.log"
   touch "$program/trained"
@@ -199,7 +199,7 @@ check_web_page() { (cd "$root/web-page" && npm ci --silent --no-audit --no-fund 
 run_tests() {
   if [ "${1:-}" = --unit ]; then
     shift
-    maven_tests -T 2 test "$@"
+    maven_tests -T 3 test -DexcludedGroups=thorough "$@"
     return
   fi
   if [ "$(id -u)" != 0 ] && [ -n "${CI:-}" ]; then die "the tests need root: they create network namespaces and run containers"; fi
@@ -212,12 +212,12 @@ run_tests() {
       return
       ;;
   esac
-  # The quick checks run first, to report their errors early. Two modules run at a time, because many tests wait for a
+  # The quick checks run first, to report their errors early. Three modules run at a time, because many tests wait for a
   # disk or a container runtime.
   lint_shell
   check_web_page
-  maven -q spotless:check
-  maven_tests -T 2 verify "$@"
+  maven -q -T 2 spotless:check
+  maven_tests -T 3 verify "$@"
 }
 
 run_classes() {
@@ -261,7 +261,7 @@ tell_usage() {
     test)
       cat <<'USAGE'
 Usage: ./troupe test [--unit] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
-Runs all tests and checks, or only some test classes. Needs root.
+Runs the checks and tests, or only some test classes. Needs root. CONTRIBUTING.md lists long tests that run only if named.
   --unit   runs only the quick tests, which need no root, database or containers
 USAGE
       exit

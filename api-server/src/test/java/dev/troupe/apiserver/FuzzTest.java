@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Flow;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Any request of a client receives an error response or a result: never an internal error or no response. The audit log
  * has the end of each request once.
  */
+@Tag("thorough")
 final class FuzzTest {
     private static final int REQUESTS = Integer.getInteger("troupe.fuzz.requests", 4000);
     private static final Duration PATIENCE = Duration.ofSeconds(15);

@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -131,6 +132,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
+    @Tag("thorough")
     void quietConnectionsEndAndSilentWatchesDoNot(HttpClient.Version version) throws Exception {
         start(limits(QUIET, QUIET, LONG));
         BufferedReader watch = watch(version);
@@ -145,6 +147,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {Upgrades.SPDY, Upgrades.WEBSOCKET})
+    @Tag("thorough")
     void silentCommandsGoOn(String upgrade) throws Exception {
         start(limits(QUIET, QUIET, LONG));
         server.cluster.create(Builders.pod("default", "web").onNode(ServerFixture.NODE));
@@ -217,6 +220,7 @@ final class LimitsTest {
     }
 
     @Test
+    @Tag("thorough")
     void answersThatNobodyTakesShareMemoryAndEnd() throws Exception {
         start(new LimitSettings(MOST_CONNECTIONS, LONG, LONG, 5, 5, QUIET, MANY_BYTES, LARGE));
         ObjectNode large = (ObjectNode) Json.read(map("large"));

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** exec, attach and port-forward of a pod on another node than the API server's. */
@@ -96,6 +97,7 @@ final class OtherNodesStreamTest {
     }
 
     @Test
+    @Tag("thorough")
     void manyBytesWaitForWhoReadsThem() throws Exception {
         byte[] part = new byte[1 << 20];
         for (int i = 0; i < part.length; i++) {

@@ -23,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches from a client's view. */
@@ -266,6 +267,7 @@ final class WatchTest {
     }
 
     @Test
+    @Tag("thorough")
     void clientThatDoesNotReadIsDropped() throws Exception {
         HttpClient client = server.client(server.pki.admin());
         try {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The build from which {@link ITUpgrade} upgrades: the folder in the property {@code troupe.before}, otherwise the build that
- * the last successful run on this machine has kept. On a new machine it is the build under test.
+ * the last successful run on this machine has kept. On a new machine it is a copy of the build under test.
  */
 final class BuildBefore {
     private static final Path KEPT = Path.of("/var/cache/troupe/build-before");
@@ -17,9 +17,15 @@ final class BuildBefore {
     private BuildBefore() {}
 
     /** The folder of its launcher. */
-    static Path home() {
+    static Path home() throws IOException {
         String given = System.getProperty("troupe.before", "");
-        return !given.isEmpty() ? Path.of(given) : Files.isDirectory(KEPT) ? KEPT : current();
+        if (!given.isEmpty()) {
+            return Path.of(given);
+        }
+        if (!Files.isDirectory(KEPT)) {
+            keep();
+        }
+        return KEPT;
     }
 
     /** Keeps the build under test for the next run. */

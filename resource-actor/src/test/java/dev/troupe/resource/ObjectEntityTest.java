@@ -185,14 +185,15 @@ class ObjectEntityTest {
     /** In both cases another node may change the object. */
     @Test
     void itsObjectIsNotReadableWithoutALeaseOrAfterItsEnd() {
-        ask(new WriteRequest.Create(KEY, configMap("first"), options()));
+        ActorRef<ObjectCommand> passive = testKit.spawn(entity(ResourceStrategy.PASSIVE, null));
+        ask(passive, "", new WriteRequest.Create(KEY, configMap("first"), options()));
         leased.set(false);
         assertThat(readable.find(KEY)).isNull();
         leased.set(true);
         assertThat(readable.find(KEY)).isNotNull();
 
-        entity.tell(ObjectCommand.Stop.INSTANCE);
-        replies.expectTerminated(entity, PATIENCE);
+        passive.tell(ObjectCommand.Stop.INSTANCE);
+        replies.expectTerminated(passive, PATIENCE);
         assertThat(readable.find(KEY)).isNull();
     }
 

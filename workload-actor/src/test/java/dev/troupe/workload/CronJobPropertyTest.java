@@ -19,10 +19,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever Jobs, users and restarts of the controller do, each time starts one Job at most, and the policy holds. */
+@Tag("thorough")
 class CronJobPropertyTest {
     private static final int STEPS = 100;
 
@@ -56,9 +58,11 @@ class CronJobPropertyTest {
             assertThat(violations).as("seed %d, step %d", seed, step).isEmpty();
         }
         cluster.patch(tick, "{\"spec\":{\"suspend\":false}}");
+        cluster.rest();
         int before = started.size();
         for (int minute = 0; minute < 5; minute++) {
             jobs().forEach(this::complete);
+            cluster.rest();
             cluster.clock.advance(Duration.ofMinutes(1));
         }
         assertThat(started).as("seed %d", seed).hasSizeBetween(before + 4, before + 6);

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Whatever happens to the pods, the feed and the controller: a Job comes to its end, never has two active pods with the
  * same index, and counts each pod once.
  */
+@Tag("thorough")
 class RandomJobsTest {
     private static final int STEPS = 150;
     private final JobWorld world = new JobWorld();

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever users, nodes and restarts of the controller do, there are never too many pods, and soon the right number. */
+@Tag("thorough")
 class ReplicaSetPropertyTest {
     private static final int STEPS = 80;
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The answers of an issuer that are accepted. */
@@ -60,6 +61,7 @@ class KeyFetchTest {
     }
 
     @Test
+    @Tag("thorough")
     void refusesALargeAnswer() {
         server.keySet = " ".repeat(2 * 1024 * 1024);
         assertRefused("/keys: ");

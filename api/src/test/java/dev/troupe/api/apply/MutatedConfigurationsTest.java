@@ -13,8 +13,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class MutatedConfigurationsTest {
     private static final Instant NOW = Instant.parse("2025-01-01T00:00:00Z");
     private static final String[] ODDITIES = {

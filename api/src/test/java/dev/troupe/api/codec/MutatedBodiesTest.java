@@ -12,12 +12,14 @@ import io.kubernetes.client.proto.V1;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Any bytes result in an object or a 4xx error, never in another exception. A failure contains its seed and the bytes.
  */
+@Tag("thorough")
 class MutatedBodiesTest {
     private static final String POD = "io.k8s.api.core.v1.Pod";
     private static final int MAX_BYTES = 1 << 20;

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Defaults and validation never throw, whatever an object contains, and defaults are idempotent. */
+@Tag("thorough")
 class MutatedObjectsTest {
     private static final int ROUNDS = 4_000;
     private static final List<String> VALUES = List.of(

@@ -18,6 +18,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The script {@code troupe}, as a user starts it: a copy in its own checkout, whose program is the class path of this
  * test.
  */
+@Tag("thorough")
 class LauncherTest {
     private static final int TIMEOUT_SECONDS = 120;
 

@@ -22,6 +22,7 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages between nodes, in the format that other versions use: one of each in {@code messages/}. */
@@ -74,6 +75,7 @@ class MessagesTest {
     }
 
     @Test
+    @Tag("thorough")
     void everyMessageHasAName() {
         Set<String> messages = ProductClasses.ALL.stream()
                 .filter(type -> type.isAssignableTo(WireMessage.class))

@@ -29,10 +29,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two years of a cluster with certificates for one year, in steps of 18 days; nothing is restarted. */
+@Tag("thorough")
 class CertificateYearTest {
     private static final Duration STEP = Duration.ofDays(18);
     private static final int STEPS = 42;

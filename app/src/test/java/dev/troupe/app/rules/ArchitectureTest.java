@@ -4,9 +4,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The allowed dependencies between modules, and the packages without Pekko. */
+@Tag("thorough")
 class ArchitectureTest {
     /** Each module and the modules of the project that it may use. */
     private static final Map<String, List<String>> MAY_USE = Map.ofEntries(

@@ -33,6 +33,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node's proxy, from the objects that it follows to the bytes that a client receives. */
@@ -286,6 +287,7 @@ final class IngressProxyTest {
 
     /** Each change requests a renewal of the certificates, which takes longer than a change. */
     @Test
+    @Tag("thorough")
     void showsTheLastOfManyCertificates() throws Exception {
         createIngress("ours");
         TlsSecrets.Pair first = TlsSecrets.make("www.shop.example");

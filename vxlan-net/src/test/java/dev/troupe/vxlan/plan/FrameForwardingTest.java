@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Virtual frames, checked by the rules of node-1, whose peers are node-2 and node-3. */
@@ -185,6 +186,7 @@ class FrameForwardingTest {
      * fulfil the conditions, which are checked here a second time, byte by byte.
      */
     @Test
+    @Tag("thorough")
     void nothingPassesThatMustNot() {
         long seed = new Random().nextLong();
         System.out.println("FrameForwardingTest seed " + seed);

@@ -18,10 +18,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever users, nodes and restarts of the controller do, a DaemonSet keeps its limits, and comes to rest. */
+@Tag("thorough")
 class DaemonSetPropertyTest {
     private static final int STEPS = 60;
 

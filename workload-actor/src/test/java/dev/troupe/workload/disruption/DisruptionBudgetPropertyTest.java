@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever pods and restarts of the controller do, evictions leave as many healthy pods as the budget requires. */
+@Tag("thorough")
 final class DisruptionBudgetPropertyTest {
     private static final int STEPS = 80;
     private static final int PODS = 8;

@@ -18,10 +18,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever users, nodes and restarts of the controller do, a StatefulSet keeps its order, and comes to rest. */
+@Tag("thorough")
 class StatefulSetPropertyTest {
     private static final int STEPS = 80;
 

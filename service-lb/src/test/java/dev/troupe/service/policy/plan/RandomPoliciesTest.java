@@ -14,11 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /**
  * After any changes in any order, the table equals one that is created from scratch, and allows what the rules of the
  * documentation allow, checked one by one.
  */
+@Tag("thorough")
 class RandomPoliciesTest {
     private static final int CHANGES = 150;
     private static final int PACKETS = 60;

@@ -50,13 +50,14 @@ final class Load {
         List<ScaledPod> pods = new ArrayList<>();
         Map<String, PodMetrics> usage = new HashMap<>();
         Instant started = now.minus(Duration.ofHours(1));
+        PodBuilder builder = Builders.pod("default", "pod").ready(started);
+        if (requestedMillis > 0) {
+            builder.request("cpu", requestedMillis + "m");
+        }
+        ScaledPod pod = ScaledPod.of(builder.stored());
         for (int i = 0; i < replicas; i++) {
-            PodBuilder pod = Builders.pod("default", "pod-" + i).ready(started);
-            if (requestedMillis > 0) {
-                pod.request("cpu", requestedMillis + "m");
-            }
-            pods.add(ScaledPod.of(pod.with(tree -> Json.child(tree, "status").put("startTime", started.toString()))
-                    .stored()));
+            pods.add(new ScaledPod(
+                    "pod-" + i, pod.uid(), pod.phase(), false, started, pod.ready(), pod.readySince(), pod.spec()));
             usage.put("pod-" + i, usage("pod-" + i, usedMillis, now));
         }
         return new ScaledWorkload("default", replicas, null, pods, usage);

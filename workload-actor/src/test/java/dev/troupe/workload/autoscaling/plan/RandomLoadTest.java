@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random loads and edits: the replicas stay between minimum and maximum, change no faster than the policies allow, and
  * come to rest when the load does.
  */
+@Tag("thorough")
 class RandomLoadTest {
     private static final Duration ROUND = Duration.ofSeconds(15);
     private static final int RANDOM_ROUNDS = 150;
