@@ -60,12 +60,6 @@
           <systemPropertyVariables>
             <troupe.home>${maven.multiModuleProjectDirectory}</troupe.home>
           </systemPropertyVariables>
-          <!-- Each needs the whole machine for minutes. They run if they are named; see CONTRIBUTING.md. -->
-          <excludes>
-            <exclude>**/ITChaos.java</exclude>
-            <exclude>**/ITUpgrade.java</exclude>
-            <exclude>**/*$*</exclude>
-          </excludes>
         </configuration>
         <executions>
           <execution>

@@ -217,7 +217,7 @@ run_tests() {
   lint_shell
   check_web_page
   maven -q -T 2 spotless:check
-  maven_tests -T 3 verify "$@"
+  maven_tests -T 3 verify -DexcludedGroups=long "$@"
 }
 
 run_classes() {

@@ -7,12 +7,14 @@ import dev.troupe.chaos.ChaosRun;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** During all faults of a cluster of three nodes, its clients see only valid results. */
 @OwnCluster
+@Tag("long")
 @Isolated("a node that starves is removed from its cluster, as if it had failed")
 class ITChaos {
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("troupe.chaos.seconds", 60));

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -191,6 +192,7 @@ class ITNodeFailures {
 
     @Test
     @Order(5)
+    @Tag("long")
     @Timeout(value = 2, unit = TimeUnit.HOURS) // depends on the requested number of faults; each step has a limit
     void anExclusivePodNeverRunsTwice() throws Exception {
         kubectl.apply("""
@@ -262,6 +264,7 @@ class ITNodeFailures {
 
     @Test
     @Order(6)
+    @Tag("long")
     @Timeout(value = 2, unit = TimeUnit.HOURS) // depends on the requested number of restarts; each step has a limit
     void aRollingRestartLosesNoWriteNoEventAndNoPod() throws Exception {
         kubectl.run("delete", "replicaset", "single", "--ignore-not-found", "--wait=false");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * watch and use a Service meanwhile.
  */
 @OwnCluster
+@Tag("long")
 @Isolated("a node that starves is removed from its cluster, as if it had failed")
 class ITUpgrade {
     /** Less than the patience of client libraries. The load on the Service takes much of the processor. */

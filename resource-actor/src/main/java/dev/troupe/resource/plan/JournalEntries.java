@@ -48,7 +48,6 @@ final class JournalEntries {
         if (DeletionHandling.isOver(next, rules)) {
             return deleted(current, StoredObject.of(current.key(), next), options, now);
         }
-
         Json.child(before.normal(), "metadata").remove("resourceVersion");
         Json.child(next, "metadata").remove("resourceVersion");
         boolean delete = verb.equals("delete");
@@ -80,10 +79,6 @@ final class JournalEntries {
                 options,
                 "delete",
                 now);
-    }
-
-    static Decision unchanged(StoredObject current) {
-        return new Decision.Answer(new WriteResponse(current, Outcome.UNCHANGED, List.of()));
     }
 
     static Decision warn(Decision decision, List<String> warnings) {

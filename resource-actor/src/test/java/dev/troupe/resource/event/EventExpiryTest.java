@@ -7,19 +7,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class EventExpiryTest {
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
-    private final ActorTestKit testKit = ActorTestKit.create(ManualTime.config());
+    private final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    private final ActorTime time = ActorTime.of(testKit.system());
 
     @AfterEach
     void close() {
@@ -27,8 +28,7 @@ class EventExpiryTest {
     }
 
     private void start() {
-        ManualTime time = ManualTime.get(testKit.system());
-        clock.driving(time::timePasses);
+        clock.driving(time::advance);
         testKit.spawn(EventExpiry.create(new Controller.Context(cluster, cluster, new RecordedEvents(), clock)));
     }
 
@@ -36,6 +36,11 @@ class EventExpiryTest {
         return cluster.create(
                 (ObjectNode) Json.read("{\"apiVersion\":\"v1\",\"kind\":\"Event\",\"metadata\":{\"name\":\"" + name
                         + "\",\"namespace\":\"default\"}" + times + "}"));
+    }
+
+    private void advance(Duration duration) {
+        time.rest();
+        clock.advance(duration);
     }
 
     private void awaitEvents(String... names) {
@@ -48,13 +53,13 @@ class EventExpiryTest {
     void removesWhatWasNotSeenForAnHour() {
         start();
         event("old", ",\"lastTimestamp\":\"" + clock.instant() + "\"");
-        clock.advance(Duration.ofMinutes(30));
+        advance(Duration.ofMinutes(30));
         event("young", ",\"lastTimestamp\":\"" + clock.instant() + "\"");
-        clock.advance(Duration.ofMinutes(29));
+        advance(Duration.ofMinutes(29));
         awaitEvents("old", "young");
-        clock.advance(Duration.ofMinutes(2));
+        advance(Duration.ofMinutes(2));
         awaitEvents("young");
-        clock.advance(Duration.ofMinutes(30));
+        advance(Duration.ofMinutes(30));
         awaitEvents();
     }
 
@@ -62,11 +67,11 @@ class EventExpiryTest {
     void whatHappensAgainLivesOn() {
         start();
         StoredObject event = event("seen", ",\"lastTimestamp\":\"" + clock.instant() + "\"");
-        clock.advance(Duration.ofMinutes(50));
+        advance(Duration.ofMinutes(50));
         cluster.edit(
                 event.key(), tree -> tree.put("lastTimestamp", clock.instant().toString()));
         event("other", ",\"lastTimestamp\":\"" + clock.instant().minus(EventExpiry.TIME_TO_LIVE) + "\"");
-        clock.advance(Duration.ofMinutes(50));
+        advance(Duration.ofMinutes(50));
         awaitEvents("seen");
     }
 
@@ -76,9 +81,9 @@ class EventExpiryTest {
         event("plain", "");
         event("null", ",\"lastTimestamp\":null");
         event("odd", ",\"lastTimestamp\":\"yesterday\"");
-        clock.advance(Duration.ofMinutes(1));
+        advance(Duration.ofMinutes(1));
         awaitEvents("null", "plain");
-        clock.advance(Duration.ofMinutes(60));
+        advance(Duration.ofMinutes(60));
         awaitEvents();
     }
 }
