@@ -1,54 +1,73 @@
 package dev.troupe.api;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.TSFBuilder;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.tree.CompactNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** JSON trees: the shared mapper and small helper functions. */
 public final class Json {
     /** The maximum nesting depth of documents; Kubernetes objects have far fewer levels. */
     public static final int MAX_NESTING_DEPTH = 500;
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    private static final ObjectMapper MAPPER = mapper(JsonFactory.builder());
 
-    static {
-        MAPPER.getFactory()
-                .setStreamReadConstraints(StreamReadConstraints.builder()
-                        .maxNestingDepth(MAX_NESTING_DEPTH)
-                        .build());
-    }
+    /**
+     * Jackson keeps all field names in a table, and copies it for each document with a new name. Most stored objects have
+     * such names in their managedFields. Without the table it does not report invalid UTF-8, so this is not for requests.
+     */
+    private static final ObjectMapper TRUSTING =
+            mapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES));
 
     private Json() {}
+
+    private static ObjectMapper mapper(TSFBuilder<?, ?> factory) {
+        StreamReadConstraints limits = StreamReadConstraints.builder()
+                .maxNestingDepth(MAX_NESTING_DEPTH)
+                .build();
+        return JsonMapper.builder(factory.streamReadConstraints(limits).build())
+                .nodeFactory(CompactNodes.FACTORY)
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .build();
+    }
 
     public static ObjectMapper mapper() {
         return MAPPER;
     }
 
     public static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
+        return CompactNodes.FACTORY.objectNode();
     }
 
     public static ArrayNode array() {
-        return JsonNodeFactory.instance.arrayNode();
+        return CompactNodes.FACTORY.arrayNode();
+    }
+
+    /** A parser for bytes that Troupe itself wrote. */
+    public static JsonParser parser(byte[] json) throws IOException {
+        return TRUSTING.createParser(json);
     }
 
     /** Parses bytes that Troupe itself wrote. */
     public static JsonNode read(byte[] json) {
         try {
-            return MAPPER.readTree(json);
+            return TRUSTING.readTree(json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -69,6 +88,28 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A copy that equals the result of writing and reading the tree: a small long becomes an int, for example. */
+    public static JsonNode asParsed(JsonNode tree) {
+        if (tree instanceof ObjectNode) {
+            ObjectNode copy = object();
+            for (Map.Entry<String, JsonNode> field : tree.properties()) {
+                copy.set(field.getKey(), asParsed(field.getValue()));
+            }
+            return copy;
+        }
+        if (tree instanceof ArrayNode) {
+            ArrayNode copy = CompactNodes.FACTORY.arrayNode(tree.size());
+            for (int i = 0; i < tree.size(); i++) {
+                copy.add(asParsed(tree.get(i)));
+            }
+            return copy;
+        }
+        if (tree instanceof LongNode) {
+            return tree.canConvertToInt() ? IntNode.valueOf(tree.intValue()) : tree;
+        }
+        return tree.isTextual() || tree.isInt() || tree.isBoolean() ? tree : read(write(tree));
     }
 
     /** The object under {@code field}, created if absent or null. */

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Kubernetes' times: RFC 3339, whole seconds. */
 public final class Timestamps {
-    /** Most calls format the present second. */
+    private static final int NANOS_PER_SECOND = 1_000_000_000;
+    private static final int THOUSAND = 1000;
+
+    /** Most calls format or parse the present second. */
     private static volatile Formatted latest = new Formatted(0, Instant.EPOCH.toString());
 
     private record Formatted(long epochSecond, String text) {}
@@ -18,6 +21,10 @@ public final class Timestamps {
     public static @Nullable Instant parse(String text) {
         if (text.isEmpty()) {
             return null;
+        }
+        Formatted known = latest;
+        if (known.text.equals(text)) {
+            return Instant.ofEpochSecond(known.epochSecond);
         }
         try {
             return Instant.parse(text);
@@ -35,5 +42,21 @@ public final class Timestamps {
             latest = known;
         }
         return known.text;
+    }
+
+    /** The text of {@link Instant#toString()}, with the fraction of the second, in a fraction of its time. */
+    public static String formatExactly(Instant instant) {
+        String seconds = format(instant);
+        if (instant.getNano() == 0) {
+            return seconds;
+        }
+        int fraction = NANOS_PER_SECOND + instant.getNano(); // the leading 1 keeps the zeros after it
+        while (fraction % THOUSAND == 0) {
+            fraction /= THOUSAND;
+        }
+        return seconds.substring(0, seconds.length() - 1)
+                + '.'
+                + Integer.toString(fraction).substring(1)
+                + 'Z';
     }
 }

@@ -55,7 +55,7 @@ public record Selection(FeedFilter place, boolean selective, UnaryOperator<List<
                 return new Selection(wanted, true, objects -> converted(objects, resource.conversion(), selector));
             }
             if (!selector.isEmpty() && (!info.name().isEmpty() || !routable(fields, resource))) {
-                Predicate<StoredObject> byFields = object -> selector.matches(object.tree());
+                Predicate<StoredObject> byFields = object -> selector.matches(object.view());
                 matches = matches == null ? byFields : matches.and(byFields);
             }
         }

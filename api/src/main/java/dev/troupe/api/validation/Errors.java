@@ -1,7 +1,7 @@
 package dev.troupe.api.validation;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldError.Type;
 import java.util.ArrayList;
@@ -149,7 +149,9 @@ final class Errors {
 
     /** A text in quotes. */
     static String quote(String value) {
-        return TextNode.valueOf(value).toString();
+        StringBuilder quoted = new StringBuilder(value.length() + 2).append('"');
+        JsonStringEncoder.getInstance().quoteAsString(value, quoted);
+        return quoted.append('"').toString();
     }
 
     private static String show(JsonNode value) {

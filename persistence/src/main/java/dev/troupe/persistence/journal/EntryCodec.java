@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Timestamps;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -60,7 +61,7 @@ public final class EntryCodec {
         if (path.indexOf(NEW_LINE) >= 0) {
             throw new IllegalArgumentException("a key with a line break: " + path);
         }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(EVENT_BYTES_GUESS + path.length() + object.body().length);
+        ByteArrayOutputStream out = new ByteArrayOutputStream(EVENT_BYTES_GUESS + path.length());
         out.write(letter(entry.type()));
         out.write(' ');
         out.writeBytes(path.getBytes(StandardCharsets.UTF_8));
@@ -71,8 +72,9 @@ public final class EntryCodec {
             throw new UncheckedIOException(e);
         }
         out.write(NEW_LINE);
-        out.writeBytes(object.body());
-        return out.toByteArray();
+        byte[] row = Arrays.copyOf(out.toByteArray(), out.size() + object.body().length);
+        System.arraycopy(object.body(), 0, row, out.size(), object.body().length);
+        return row;
     }
 
     /** The entry without its revision. */
@@ -122,7 +124,7 @@ public final class EntryCodec {
             if (entry.traceparent() != null) {
                 out.writeStringField(TRACEPARENT, entry.traceparent());
             }
-            out.writeStringField("at", event.at().toString());
+            out.writeStringField("at", Timestamps.formatExactly(event.at()));
             out.writeStringField("verb", event.verb());
             out.writeStringField("user", event.by().user());
             out.writeArrayFieldStart("groups");

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ public record ObjectHeader(
      * @throws IOException if the text is no JSON object
      */
     public static ObjectHeader read(byte[] json) throws IOException {
-        try (JsonParser in = Json.mapper().getFactory().createParser(json)) {
+        try (JsonParser in = Json.parser(json)) {
             ObjectNode found = Json.object();
             in.nextToken();
             while (in.nextToken() == JsonToken.FIELD_NAME) {
@@ -72,7 +72,7 @@ public record ObjectHeader(
     /** Reads the header from an object's tree. */
     public static ObjectHeader of(JsonNode tree) {
         JsonNode metadata = tree.path("metadata");
-        Map<String, String> labels = new LinkedHashMap<>();
+        Map<String, String> labels = new HashMap<>();
         metadata.path("labels")
                 .properties()
                 .forEach(e -> labels.put(e.getKey(), e.getValue().asText()));
@@ -88,8 +88,8 @@ public record ObjectHeader(
         }
         return new ObjectHeader(
                 metadata.path("uid").asText(""),
-                labels.isEmpty() ? Map.of() : labels,
-                owners.isEmpty() ? List.of() : owners,
+                Map.copyOf(labels),
+                List.copyOf(owners),
                 metadata.hasNonNull("deletionTimestamp"),
                 tree.path("spec").path("nodeName").asText(""));
     }

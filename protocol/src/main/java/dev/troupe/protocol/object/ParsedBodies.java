@@ -3,19 +3,27 @@ package dev.troupe.protocol.object;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import java.lang.ref.WeakReference;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trees of the objects that were read last. A change of a pod reaches a dozen controllers within milliseconds, and
- * parsing is most of what they do with it. A tree is many times as large as its text, so the next garbage collection may
- * remove it.
+ * The trees of the objects that were written or read last. A change of a pod reaches a dozen controllers within
+ * milliseconds, and parsing would be most of what they do with it. A tree is several times as large as its text, so the
+ * next garbage collection may remove all of them.
  */
 final class ParsedBodies {
     private static final int SLOTS = 4096;
-    private static final AtomicReferenceArray<WeakReference<Parsed>> RECENT = new AtomicReferenceArray<>(SLOTS);
+
+    /** One reference for all trees: of many, the collector would move some to the old generation, with their trees. */
+    private static volatile WeakReference<Table> recent = new WeakReference<>(new Table());
 
     private record Parsed(byte[] body, JsonNode tree) {}
+
+    private static final class Table {
+        private final AtomicReferenceArray<Parsed> slots = new AtomicReferenceArray<>(SLOTS);
+        private final AtomicInteger added = new AtomicInteger();
+    }
 
     private ParsedBodies() {}
 
@@ -24,7 +32,7 @@ final class ParsedBodies {
         JsonNode tree = find(body);
         if (tree == null) {
             tree = Json.read(body);
-            RECENT.set(slot(body), new WeakReference<>(new Parsed(body, tree)));
+            keep(body, tree);
         }
         return tree;
     }
@@ -35,9 +43,20 @@ final class ParsedBodies {
         return shared == null ? Json.read(body) : shared.deepCopy();
     }
 
+    /** Shares the tree of this array; nobody may change it from now on. */
+    static void keep(byte[] body, JsonNode tree) {
+        Table table = recent.get();
+        // A table that was in use during a collection has survived it, and would keep trees until a full one.
+        if (table == null || table.added.incrementAndGet() > SLOTS) {
+            table = new Table();
+            recent = new WeakReference<>(table);
+        }
+        table.slots.set(slot(body), new Parsed(body, tree));
+    }
+
     private static @Nullable JsonNode find(byte[] body) {
-        WeakReference<Parsed> reference = RECENT.get(slot(body));
-        Parsed parsed = reference == null ? null : reference.get();
+        Table table = recent.get();
+        Parsed parsed = table == null ? null : table.slots.get(slot(body));
         return parsed != null && parsed.body == body ? parsed.tree : null;
     }
 

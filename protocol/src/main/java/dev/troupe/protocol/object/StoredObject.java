@@ -23,9 +23,13 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
     /** Each body begins with it. */
     private static final byte[] API_VERSION = "{\"apiVersion\":\"".getBytes(StandardCharsets.UTF_8);
 
+    /** It follows the version. */
+    private static final String KIND = "\",\"kind\":\"";
+
     private static final byte[] RESOURCE_VERSION = "\"resourceVersion\":\"".getBytes(StandardCharsets.UTF_8);
     private static final byte[] RESOURCE_VERSION_END = "\",".getBytes(StandardCharsets.UTF_8);
     private static final int DECIMAL = 10;
+    private static final int MOST_DIGITS = 19;
 
     private static final byte[] METADATA = "\"metadata\":{".getBytes(StandardCharsets.UTF_8);
 
@@ -48,7 +52,9 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
                 ordered.set(e.getKey(), e.getValue());
             }
         });
-        return new StoredObject(key, 0, ObjectHeader.of(ordered), Json.write(ordered));
+        byte[] body = Json.write(ordered);
+        ParsedBodies.keep(body, Json.asParsed(ordered));
+        return new StoredObject(key, 0, ObjectHeader.of(ordered), body);
     }
 
     /** The same object with its revision after the commit. */
@@ -59,7 +65,17 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
     /** The version of its kind in which it is stored: {@code apps/v1}. */
     @JsonIgnore
     public String apiVersion() {
-        int start = API_VERSION.length;
+        return textAt(API_VERSION.length);
+    }
+
+    /** Its kind: {@code Deployment}. */
+    @JsonIgnore
+    public String kind() {
+        return textAt(API_VERSION.length + apiVersion().length() + KIND.length());
+    }
+
+    /** The rest of a JSON string that has no escape sequences. */
+    private String textAt(int start) {
         int end = start;
         while (end < body.length && body[end] != '"') {
             end++;
@@ -108,10 +124,18 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
     /** The number of the revision's digits. */
     private int digits() {
         int digits = 1;
-        for (long rest = revision / DECIMAL; rest > 0; rest /= DECIMAL) {
+        for (long limit = DECIMAL; digits < MOST_DIGITS && revision >= limit; limit *= DECIMAL) {
             digits++;
         }
         return digits;
+    }
+
+    /**
+     * Whether the JSON text contains these ASCII characters anywhere. If not, a reader need not parse it to know that a field
+     * or a value is absent.
+     */
+    public boolean mentions(String text) {
+        return new String(body, StandardCharsets.ISO_8859_1).contains(text);
     }
 
     /** The tree without the resourceVersion. All readers share it, so none may change it or add its parts to other trees. */

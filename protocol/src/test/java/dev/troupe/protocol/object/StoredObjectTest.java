@@ -31,6 +31,22 @@ class StoredObjectTest {
     }
 
     @Test
+    void theViewIsTheTreeOfTheTextWhateverHappensToItsSource() {
+        ObjectNode source = Json.object().put("kind", "Deployment").put("apiVersion", "apps/v1");
+        source.putObject("metadata").put("name", "a").put("resourceVersion", "5");
+        source.putObject("spec").put("replicas", 3L);
+        StoredObject object = StoredObject.of(new ResourceKey("deployments.apps", "default", "a"), source);
+
+        Json.child(source, "spec").put("paused", true);
+
+        assertThat(object.view()).isEqualTo(Json.read(object.body()));
+        assertThat(object.apiVersion()).isEqualTo("apps/v1");
+        assertThat(object.kind()).isEqualTo("Deployment");
+        assertThat(object.mentions("\"replicas\":3")).isTrue();
+        assertThat(object.mentions("paused")).isFalse();
+    }
+
+    @Test
     void aChangedTreeDoesNotChangeTheViewOfOthers() {
         String text = "{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{\"name\":\"a\"}}";
         StoredObject object = StoredObject.of(ResourceKey.clusterScoped("nodes", "a"), (ObjectNode) Json.read(text));

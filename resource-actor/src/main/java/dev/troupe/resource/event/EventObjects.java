@@ -1,6 +1,5 @@
 package dev.troupe.resource.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
@@ -23,12 +22,11 @@ final class EventObjects {
     /** The first occurrence of an event. */
     static ObjectNode first(StoredObject regarding, EventText text, String name, String host, Instant now) {
         String time = Timestamps.format(now);
-        JsonNode about = regarding.view();
         ObjectNode event = Json.object().put("apiVersion", "v1").put("kind", "Event");
         event.putObject("metadata").put("name", name).put("namespace", namespaceFor(regarding));
         ObjectNode involved = event.putObject("involvedObject");
-        involved.put("apiVersion", about.path("apiVersion").asText());
-        involved.put("kind", about.path("kind").asText());
+        involved.put("apiVersion", regarding.apiVersion());
+        involved.put("kind", regarding.kind());
         if (!regarding.key().namespace().isEmpty()) {
             involved.put("namespace", regarding.key().namespace());
         }

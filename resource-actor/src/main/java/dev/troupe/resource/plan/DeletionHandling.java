@@ -60,6 +60,9 @@ final class DeletionHandling {
     private Decision decide(
             StoredObject current, WriteRequest.Delete delete, Consumer<ObjectNode> preparation, Instant now) {
         Preconditions.checkDeletion(current, kind, delete.uid(), delete.resourceVersion());
+        if (isUnhindered(current, delete)) {
+            return JournalEntries.deleted(current, current, delete.options(), now);
+        }
         ObjectNode next = Before.normalForm(current, delete.options(), format);
         long grace = rules.graceSeconds(next, delete.gracePeriodSeconds());
         setPropagation(next, propagation(next, delete.propagation(), rules.defaultPropagation()));
@@ -77,6 +80,14 @@ final class DeletionHandling {
         Decision decision =
                 JournalEntries.changed(current, before, next, rules, facts, delete.options(), "delete", now);
         return JournalEntries.warn(decision, ObjectWarnings.delete(kind, delete.propagation()));
+    }
+
+    /** Whether it is clear without parsing the object that nothing holds it. */
+    private boolean isUnhindered(StoredObject current, WriteRequest.Delete delete) {
+        return rules == ResourceStrategy.PASSIVE
+                && (delete.propagation() == null || delete.propagation().equals("Background"))
+                && !current.header().terminating()
+                && !current.mentions("\"finalizers\"");
     }
 
     /** Marks the object as terminating, or shortens the grace period of a terminating one. */

@@ -14,7 +14,6 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class EphemeralVolumeController implements Reconciler<ResourceKey> 
 
     /** Parsing every change of every pod would cost more. The text may also be in another field. */
     private static boolean mayConcern(StoredObject pod) {
-        return new String(pod.body(), StandardCharsets.ISO_8859_1).contains("\"ephemeral\":{");
+        return pod.mentions("\"ephemeral\":{");
     }
 
     @Override

@@ -51,7 +51,8 @@ public final class OrphanedJobPods implements Reconciler<ResourceKey> {
         return List.of(
                 FeedFilter.of(Resources.PODS).matching(pod -> {
                     ObjectHeader.Owner controller = controller(pod);
-                    return controller == null || (pod.header().terminating() && isJob(controller));
+                    return (controller == null || (pod.header().terminating() && isJob(controller)))
+                            && pod.mentions(JobPod.FINALIZER);
                 }),
                 FeedFilter.of(Resources.JOBS));
     }

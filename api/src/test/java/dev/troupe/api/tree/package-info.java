@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.api.tree;
+
+import org.jspecify.annotations.NullMarked;
