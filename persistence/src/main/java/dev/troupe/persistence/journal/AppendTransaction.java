@@ -40,6 +40,9 @@ final class AppendTransaction implements AutoCloseable {
     /** SQLSTATE classes of errors in the rows, not of the database: invalid values, violated constraints. */
     private static final List<String> ROW_FAULTS = List.of("22", "23");
 
+    /** SQLSTATE classes of errors that precede a commit: a read-only or expired transaction, a full disk. */
+    private static final List<String> REJECTIONS = List.of("25", "53");
+
     private static final String INSERT = """
             WITH appended AS (
               INSERT INTO event_journal (ordering, persistence_id, sequence_number, writer, write_timestamp,
@@ -49,7 +52,8 @@ final class AppendTransaction implements AutoCloseable {
                 FROM unnest(?::text[], ?::bigint[], ?::text[], ?::bigint[], ?::text[], ?::int[], ?::text[], ?::bytea[])
                      WITH ORDINALITY AS r(id, seq, writer, written, adapter, serializer, manifest, payload, n)
               RETURNING ordering)
-            SELECT head, pg_notify('troupe_head', head::text) FROM (SELECT max(ordering) AS head FROM appended) a""";
+            SELECT head, pg_notify('troupe_head', head::text) FROM (SELECT max(ordering) AS head FROM appended) a;
+            COMMIT""";
 
     private final Database database;
     private final RowCipher cipher;
@@ -108,17 +112,17 @@ final class AppendTransaction implements AutoCloseable {
             Connection open = connection();
             execute(lock, open);
             Failpoints.holdingLock();
-            long head = insert(rows, open);
+            PreparedStatement statement = bind(rows, open);
             committing = true;
-            open.commit();
+            long head = commit(statement);
             database.outage().over();
             return head;
         } catch (SQLException e) {
-            if (blamesRow(e) && rolledBack()) {
+            if (isOf(ROW_FAULTS, e) && rolledBack()) {
                 throw new RowRefused(e);
             }
             close();
-            throw new JournalException.Unavailable(Failures.text(e), committing);
+            throw new JournalException.Unavailable(Failures.text(e), committing && !isOf(REJECTIONS, e));
         }
     }
 
@@ -158,7 +162,7 @@ final class AppendTransaction implements AutoCloseable {
         statement.execute();
     }
 
-    private long insert(List<PendingRow> rows, Connection open) throws SQLException {
+    private PreparedStatement bind(List<PendingRow> rows, Connection open) throws SQLException {
         PreparedStatement statement = insert;
         if (statement == null) {
             throw new SQLException("no statement on " + open);
@@ -193,15 +197,21 @@ final class AppendTransaction implements AutoCloseable {
         statement.setArray(6, open.createArrayOf("int4", serializers));
         statement.setArray(7, open.createArrayOf("text", manifests));
         statement.setArray(8, open.createArrayOf("bytea", payloads));
-        try (ResultSet result = statement.executeQuery()) {
+        return statement;
+    }
+
+    /** Sends the rows and the commit in one round trip; returns the new head. */
+    private static long commit(PreparedStatement statement) throws SQLException {
+        statement.execute();
+        try (ResultSet result = statement.getResultSet()) {
             result.next();
             return result.getLong(1);
         }
     }
 
-    private static boolean blamesRow(SQLException e) {
+    private static boolean isOf(List<String> classes, SQLException e) {
         String state = e.getSQLState();
-        return state != null && state.length() == 5 && ROW_FAULTS.contains(state.substring(0, 2));
+        return state != null && state.length() == 5 && classes.contains(state.substring(0, 2));
     }
 
     private boolean rolledBack() {
