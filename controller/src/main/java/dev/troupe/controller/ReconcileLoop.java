@@ -37,6 +37,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private static final int AT_ONCE = 64;
 
     private static final Object DUE = "due";
+    private static final long TIMER_TOLERANCE_NANOS = 1_000_000;
     private final Controller.Context context;
     private final TimerScheduler<Message> timers;
     private final Reconciler<K> reconciler;
@@ -48,6 +49,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     private int running;
     private boolean synced;
+    private long wakesAtNanos;
 
     /** Messages of this actor. It sends most of them itself. */
     public sealed interface Message {}
@@ -219,7 +221,16 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         }
         Duration wait = queue.untilDue();
         if (wait != null) {
-            timers.startSingleTimer(DUE, new Due(), DurationLimits.delay(wait));
+            wakeAfter(DurationLimits.delay(wait));
+        }
+    }
+
+    /** Keeps a timer that is early enough, because each message would replace it. */
+    private void wakeAfter(Duration wait) {
+        long at = System.nanoTime() + wait.toNanos();
+        if (!timers.isTimerActive(DUE) || wakesAtNanos - at > TIMER_TOLERANCE_NANOS) {
+            wakesAtNanos = at;
+            timers.startSingleTimer(DUE, new Due(), wait);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.resource;
 
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.resource.plan.ObjectEngine;
 import java.util.function.Supplier;
@@ -26,6 +27,11 @@ record ActiveKind(
     /** The key of the entity with this id. */
     ResourceKey keyOf(String entityId) {
         return ResourceKey.parse(entityId);
+    }
+
+    /** Whether most objects are never changed or read by name, so that their entities need not wait for more. */
+    boolean isWrittenOnce() {
+        return definition.resource().equals(Resources.EVENTS);
     }
 
     /** Starts the controller as a child of the entity; null if the kind has none. */

@@ -328,7 +328,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         object = entry.exists() ? entry.object() : null;
         host.readable().publish(object);
         controller.follow(kind, object);
-        if (object == null) {
+        if (object == null || kind.isWrittenOnce()) {
             passivate();
         }
         WriteResponse written = committed.answer().at(entry.revision());

@@ -10,6 +10,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -63,14 +64,21 @@ class ObjectEntityTest {
     }
 
     private Behavior<ObjectCommand> entity(ResourceStrategy rules, @Nullable Controller controller) {
-        KindDefinition kind = Kinds.builtIn().get(KEY.resource());
+        return entity(KEY, testKit.createTestProbe(), rules, controller);
+    }
+
+    private Behavior<ObjectCommand> entity(
+            ResourceKey key,
+            TestProbe<ClusterSharding.ShardCommand> shard,
+            ResourceStrategy rules,
+            @Nullable Controller controller) {
+        KindDefinition kind = Kinds.builtIn().get(key.resource());
         ObjectEngine engine = new ObjectEngine(kind, rules, () -> "uid-1");
         InMemoryCluster cluster = new InMemoryCluster(clock);
         Controller.Context context = new Controller.Context(cluster, cluster, new RecordedEvents(), clock);
         ActiveKind active = new ActiveKind(kind, engine, controller, () -> context);
-        TestProbe<ClusterSharding.ShardCommand> shard = testKit.createTestProbe();
         return ObjectEntity.create(
-                new EntityContext<>(Region.PASSIVE.typeKey(), KEY.path(), shard.ref()),
+                new EntityContext<>(Region.PASSIVE.typeKey(), key.path(), shard.ref()),
                 new EntityHost(resource -> active, journal, leased::get, clock, new ExecutedWrites(), readable));
     }
 
@@ -165,6 +173,19 @@ class ObjectEntityTest {
         assertThat(readable.find(KEY)).isEqualTo(changed);
         ask(new WriteRequest.Delete(KEY, null, null, null, null, options()));
         assertThat(readable.find(KEY)).isNull();
+    }
+
+    @Test
+    void theEntityOfAnEventAsksToStopAfterItsWrite() {
+        ResourceKey key = new ResourceKey(Resources.EVENTS, "default", "started");
+        TestProbe<ClusterSharding.ShardCommand> shard = testKit.createTestProbe();
+        ActorRef<ObjectCommand> event = testKit.spawn(entity(key, shard, ResourceStrategy.PASSIVE, null));
+        ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "Event");
+        object.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
+
+        written(ask(event, "", new WriteRequest.Create(key, object, options())));
+
+        shard.expectMessage(PATIENCE, new ClusterSharding.Passivate<>(event));
     }
 
     /** A watch may show the change before the entity learns of its commit. */

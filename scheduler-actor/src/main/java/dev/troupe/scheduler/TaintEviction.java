@@ -40,18 +40,12 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
     private final ObjectWriter writer;
     private final Map<String, Tainted> tainted = new HashMap<>();
     private final Map<String, Set<ResourceKey>> byNode = new HashMap<>();
-    private final Map<ResourceKey, Resident> residents = new HashMap<>();
+    private final Map<ResourceKey, StoredObject> residents = new HashMap<>();
     /** Pods that do not tolerate their node, or only for a limited time. */
     private final Set<ResourceKey> expiring = new HashSet<>();
 
     /** The NoExecute taints of a node, and when they were first seen. */
     private record Tainted(List<Taint> taints, Instant firstSeen) {}
-
-    private record Resident(StoredObject pod, List<Toleration> tolerations) {
-        String node() {
-            return pod.header().nodeName();
-        }
-    }
 
     /** Creates the actor that runs once in the cluster. */
     public static Behavior<ReconcileLoop.Message> create(Controller.Context parts) {
@@ -103,7 +97,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
     private void podChanged(Change change, Consumer<ResourceKey> queue) {
         StoredObject pod = change.object();
         ResourceKey key = pod.key();
-        Resident known = residents.get(key);
+        StoredObject known = residents.get(key);
         if (change.type() == Change.Type.DELETED || pod.header().terminating()) {
             if (known != null) {
                 forget(key, known);
@@ -111,35 +105,29 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
             return;
         }
         String node = pod.header().nodeName();
-        boolean same =
-                known != null && known.pod().header().uid().equals(pod.header().uid());
-        if (same && !tainted.containsKey(node)) {
-            // Tolerations can only be added, so without NoExecute taints the pod need not be parsed again.
-            return;
-        }
-        if (known != null && !same) {
+        if (known != null && !known.header().uid().equals(pod.header().uid())) {
             forget(key, known);
         }
-        residents.put(
-                key, new Resident(pod, Toleration.of(pod.view().path("spec").path("tolerations"))));
+        residents.put(key, pod);
         byNode.computeIfAbsent(node, missing -> new HashSet<>()).add(key);
         if (tainted.containsKey(node)) {
             queue.accept(key);
         }
     }
 
-    private void forget(ResourceKey key, Resident resident) {
+    private void forget(ResourceKey key, StoredObject pod) {
         residents.remove(key);
         expiring.remove(key);
-        Set<ResourceKey> others = byNode.get(resident.node());
+        String node = pod.header().nodeName();
+        Set<ResourceKey> others = byNode.get(node);
         if (others != null && others.remove(key) && others.isEmpty()) {
-            byNode.remove(resident.node());
+            byNode.remove(node);
         }
     }
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
-        Resident resident = residents.get(key);
+        StoredObject resident = residents.get(key);
         if (resident == null) {
             return ReconcileResult.nothing();
         }
@@ -158,16 +146,19 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         return evict(resident);
     }
 
-    private @Nullable Instant deadline(Resident resident) {
-        Tainted taints = tainted.get(resident.node());
-        return taints == null ? null : Eviction.deadline(resident.tolerations(), taints.taints(), taints.firstSeen());
+    private @Nullable Instant deadline(StoredObject pod) {
+        Tainted taints = tainted.get(pod.header().nodeName());
+        if (taints == null) {
+            return null;
+        }
+        List<Toleration> tolerations = Toleration.of(pod.view().path("spec").path("tolerations"));
+        return Eviction.deadline(tolerations, taints.taints(), taints.firstSeen());
     }
 
     /** Records the reason as an event, then deletes the pod. Failures are retried while the taint exists. */
-    private CompletionStage<ReconcileResult> evict(Resident resident) {
-        StoredObject pod = resident.pod();
+    private CompletionStage<ReconcileResult> evict(StoredObject pod) {
         String uid = pod.header().uid();
-        record(resident, "Marking for deletion Pod ");
+        record(pod, "Marking for deletion Pod ");
         ObjectNode patch = DisruptionTarget.patch(
                 uid,
                 "DeletionByTaintManager",
@@ -178,8 +169,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
                 .thenCompose(deleted -> deleted);
     }
 
-    private void record(Resident resident, String what) {
-        StoredObject pod = resident.pod();
+    private void record(StoredObject pod, String what) {
         String message = what + pod.key().namespace() + "/" + pod.key().name();
         parts.events().record(pod, "", "Normal", "TaintManagerEviction", message, COMPONENT);
     }

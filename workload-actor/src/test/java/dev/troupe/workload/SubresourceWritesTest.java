@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.Builders;
@@ -33,6 +34,19 @@ class SubresourceWritesTest {
         patch(pod, "", "{\"spec\":{\"activeDeadlineSeconds\":5}}");
         assertThat(cluster.existing(pod).tree().at("/metadata/generation").asInt())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aBindingOwnsNoFields() {
+        StoredObject pod = cluster.create(Builders.pod("default", "web"));
+        ObjectNode binding = Json.object();
+        binding.putObject("target").put("name", "n1");
+
+        cluster.write(new WriteRequest.Update(pod.key(), "binding", binding, options()));
+
+        assertThat(cluster.existing(pod.key()).view().at("/metadata/managedFields"))
+                .hasSize(1)
+                .isEqualTo(pod.view().at("/metadata/managedFields"));
     }
 
     @Test

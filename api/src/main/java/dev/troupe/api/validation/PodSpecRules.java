@@ -169,7 +169,7 @@ final class PodSpecRules {
         }
     }
 
-    private static void names(JsonNode spec, Path path, Errors errors) {
+    static void names(JsonNode spec, Path path, Errors errors) {
         for (String field : List.of("serviceAccountName", "nodeName")) {
             name(spec, field, NameRule.DNS_SUBDOMAIN, path, errors);
         }

@@ -49,6 +49,15 @@ class PodUpdateRulesTest {
     }
 
     @Test
+    void refusesABindingToANodeWithAnInvalidName() {
+        ObjectNode bound = Manifests.defaulted(with(pod(), "/spec/nodeName", "Not_A_Name"));
+        ObjectNode old = Manifests.defaulted(pod());
+        assertThat(Validation.update(Manifests.kind(old), "binding", old, bound))
+                .singleElement()
+                .satisfies(error -> assertThat(error.field()).isEqualTo("spec.nodeName"));
+    }
+
+    @Test
     void refusesMoreOrFewerContainers() {
         assertThat(change("/spec/containers/-", "{name: two, image: a}"))
                 .containsExactly("spec.containers: Forbidden: pod updates may not add or remove containers");

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides about all requests to objects of one kind, with the other classes of this package. */
 public final class ObjectEngine {
     private static final String STATUS = "status";
+    private static final String BINDING = "binding";
 
     private final KindDefinition kind;
     private final ResourceStrategy rules;
@@ -341,7 +342,7 @@ public final class ObjectEngine {
         refuse(format.update(subresource, before, next, warnings), current.key().name());
         if (!isStatus) {
             // As in Kubernetes, binding a pod to a node does not change its generation.
-            if (rules.countsGenerations() && !subresource.equals("binding")) {
+            if (rules.countsGenerations() && !subresource.equals(BINDING)) {
                 ObjectMetaFields.countGeneration(before, next);
             }
             refuse(rules.validate(before, next), current.key().name());
@@ -370,6 +371,9 @@ public final class ObjectEngine {
 
     private void track(
             @Nullable ObjectNode before, ObjectNode next, WriteOptions options, String subresource, Instant now) {
+        if (subresource.equals(BINDING)) {
+            return; // as in Kubernetes, nobody owns what a binding sets
+        }
         ManagedFields.track(
                 before,
                 next,

@@ -230,7 +230,7 @@ public final class NodeTable {
 
     /** Counts the pod on this node, and removes it from the previous one. The node may still be unknown. */
     public void putPod(PodInfo read, String nodeName) {
-        PodInfo pod = read.withoutText();
+        PodInfo pod = read.placed();
         removePod(pod.uid());
         nodeOfPod.put(pod.uid(), nodeName);
         podsByNode.computeIfAbsent(nodeName, missing -> new LinkedHashMap<>()).put(pod.uid(), pod);

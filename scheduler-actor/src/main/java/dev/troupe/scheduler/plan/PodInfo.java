@@ -107,8 +107,8 @@ public record PodInfo(
         return rank.nominatedNode();
     }
 
-    /** A copy without the object's text, which only pending pods need. */
-    PodInfo withoutText() {
+    /** A copy without what only pending pods need: the object's text, and the rules for the choice of a node. */
+    PodInfo placed() {
         return with(object.header());
     }
 
@@ -128,13 +128,13 @@ public record PodInfo(
                 schedulerName,
                 rank,
                 requests,
-                tolerations,
-                nodeSelector,
-                requiredTerms,
-                preferred,
+                List.of(),
+                Map.of(),
+                null,
+                List.of(),
                 hostPorts,
                 affinity,
-                spread,
+                List.of(),
                 claims,
                 refusal);
     }

@@ -31,6 +31,7 @@ public final class SchedulingCycle {
     private long[] marks = new long[16];
     private long[] totals = new long[16];
     private int start;
+    private int concerned;
 
     /**
      * @param weights by the name of a score, if not the default weight
@@ -78,8 +79,11 @@ public final class SchedulingCycle {
     }
 
     private void prepare(PodInfo pod, NodeTable nodes) {
-        for (int i = 0; i < prepared.length; i++) {
-            prepared[i] = filters.get(i).prepare(pod, nodes);
+        concerned = 0;
+        for (Filter filter : filters) {
+            if (filter.concerns(pod, nodes)) {
+                prepared[concerned++] = filter.prepare(pod, nodes);
+            }
         }
     }
 
@@ -105,8 +109,8 @@ public final class SchedulingCycle {
     }
 
     private boolean passesAll(PodInfo pod, NodeTable nodes, int place) {
-        for (Filter filter : prepared) {
-            if (!filter.passes(pod, nodes, place)) {
+        for (int i = 0; i < concerned; i++) {
+            if (!prepared[i].passes(pod, nodes, place)) {
                 return false;
             }
         }

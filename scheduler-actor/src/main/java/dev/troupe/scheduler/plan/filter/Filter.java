@@ -23,6 +23,11 @@ public interface Filter {
             new PodTopologySpread(),
             new InterPodAffinity());
 
+    /** Whether the rule can exclude any node for this pod. */
+    default boolean concerns(PodInfo pod, NodeTable nodes) {
+        return true;
+    }
+
     /**
      * The filter for this cycle: this filter, or one with data about the whole cluster for this pod. Called once per
      * cycle, so it should cost nothing for pods to which the rule does not apply.

@@ -35,8 +35,13 @@ public final class InterPodAffinity implements Filter {
     }
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.affinity().requiresNothing() || !nodes.keepingOthersFar().isEmpty();
+    }
+
+    @Override
     public Filter prepare(PodInfo pod, NodeTable nodes) {
-        if (pod.affinity().requiresNothing() && nodes.keepingOthersFar().isEmpty()) {
+        if (!concerns(pod, nodes)) {
             return this;
         }
         InterPodAffinity prepared = new InterPodAffinity();

@@ -14,6 +14,11 @@ public final class NodeAffinity implements Filter {
     private static final List<String> REASONS = List.of("node(s) didn't match Pod's node affinity/selector");
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.nodeSelector().isEmpty() || pod.requiredTerms() != null;
+    }
+
+    @Override
     public boolean passes(PodInfo pod, NodeTable nodes, int place) {
         return selects(pod, nodes.labels(place)) && affine(pod, nodes, place);
     }

@@ -12,6 +12,11 @@ public final class NodeName implements Filter {
     private static final List<String> REASONS = List.of("node(s) didn't match the requested node name");
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.nodeName().isEmpty();
+    }
+
+    @Override
     public boolean passes(PodInfo pod, NodeTable nodes, int place) {
         return pod.nodeName().isEmpty() || pod.nodeName().equals(nodes.name(place));
     }

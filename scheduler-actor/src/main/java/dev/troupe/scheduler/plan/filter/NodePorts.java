@@ -13,6 +13,11 @@ public final class NodePorts implements Filter {
     private static final List<String> REASONS = List.of("node(s) didn't have free ports for the requested pod ports");
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.hostPorts().isEmpty();
+    }
+
+    @Override
     public boolean passes(PodInfo pod, NodeTable nodes, int place) {
         List<HostPort> wanted = pod.hostPorts();
         List<HostPort> used = nodes.usedPorts(place);

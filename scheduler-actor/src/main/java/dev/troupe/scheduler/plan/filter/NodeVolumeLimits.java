@@ -32,6 +32,11 @@ public final class NodeVolumeLimits implements Filter {
     }
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.claims().isEmpty();
+    }
+
+    @Override
     public Filter prepare(PodInfo pod, NodeTable nodes) {
         return pod.claims().isEmpty() ? this : new NodeVolumeLimits(volumes(pod, nodes.volumes()));
     }

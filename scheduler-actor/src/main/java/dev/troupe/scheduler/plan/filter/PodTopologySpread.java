@@ -40,6 +40,11 @@ public final class PodTopologySpread implements Filter {
     }
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.spread().isEmpty();
+    }
+
+    @Override
     public Filter prepare(PodInfo pod, NodeTable nodes) {
         if (pod.spread().isEmpty()) {
             return this;

@@ -37,6 +37,11 @@ public final class VolumeBinding implements Filter {
     }
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.claims().isEmpty();
+    }
+
+    @Override
     public Filter prepare(PodInfo pod, NodeTable nodes) {
         if (pod.claims().isEmpty()) {
             return this;

@@ -16,6 +16,11 @@ public final class VolumeRestrictions implements Filter {
             List.of("node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode");
 
     @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return !pod.claims().isEmpty();
+    }
+
+    @Override
     public boolean passes(PodInfo pod, NodeTable nodes, int place) {
         List<ResourceKey> claims = pod.claims();
         for (int i = 0; i < claims.size(); i++) {
