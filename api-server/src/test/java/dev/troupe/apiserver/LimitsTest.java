@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -240,6 +241,34 @@ final class LimitsTest {
         assertThat(server.get(MAPS + "/large-1").statusCode()).isEqualTo(429);
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(server.get(MAPS).statusCode()).isEqualTo(200));
+    }
+
+    @ParameterizedTest
+    @EnumSource(HttpClient.Version.class)
+    void aClientThatLeavesDuringALongListReleasesItsMemory(HttpClient.Version version) throws Exception {
+        start(new LimitSettings(MOST_CONNECTIONS, LONG, LONG, 5, 5, LONG, MANY_BYTES, LARGE));
+        ObjectNode large = (ObjectNode) Json.read(map("large"));
+        large.putObject("data").put("text", "x".repeat(LARGE));
+        // Together more than the buffers of the kernel and the client take.
+        for (int number = 0; number < 150; number++) {
+            large.withObject("/metadata").put("namespace", "default").put("name", "large-" + number);
+            server.cluster.create(large.deepCopy());
+        }
+        HttpClient client = server.client(server.pki.admin());
+        HttpRequest list = server.request(MAPS).version(version).build();
+
+        try (InputStream unread =
+                client.send(list, BodyHandlers.ofInputStream()).body()) {
+            assertThat(unread.read()).isEqualTo('{');
+            assertThat(server.get(MAPS).statusCode()).isEqualTo(429);
+        }
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(Json.read(client.send(list, BodyHandlers.ofByteArray())
+                                        .body())
+                                .path("items")
+                                .size())
+                        .isEqualTo(150));
     }
 
     /** A connection with a small receive buffer. */

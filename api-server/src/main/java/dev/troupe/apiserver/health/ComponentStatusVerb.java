@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.http.Answer;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.render.Page;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.Selection;
@@ -83,9 +84,9 @@ public final class ComponentStatusVerb implements AnsweringVerb {
         }
         return CompletableFuture.supplyAsync(
                 () -> {
-                    byte[] body = name.isEmpty()
+                    Body body = name.isEmpty()
                             ? renderer.list(new Page(0, all(request, selection), "", null))
-                            : renderer.object(status(request, name));
+                            : Body.of(renderer.object(status(request, name)));
                     return Answer.json(200, body).withWarnings(List.of(DEPRECATED));
                 },
                 services.workers());

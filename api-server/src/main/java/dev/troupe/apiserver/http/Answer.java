@@ -12,18 +12,26 @@ import java.util.Map;
  *
  * @param code the HTTP status
  * @param contentType the body's media type
- * @param body the bytes to send
+ * @param content what to send
  * @param warnings texts for {@code Warning} headers
  * @param headers further headers
  */
-public record Answer(int code, String contentType, byte[] body, List<String> warnings, Map<String, String> headers) {
+public record Answer(int code, String contentType, Body content, List<String> warnings, Map<String, String> headers) {
     /** The media type of most responses. */
     public static final String JSON = "application/json";
 
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    public static Answer json(int code, byte[] body) {
+    public Answer(int code, String contentType, byte[] body, List<String> warnings, Map<String, String> headers) {
+        this(code, contentType, Body.of(body), warnings, headers);
+    }
+
+    public static Answer json(int code, Body body) {
         return new Answer(code, JSON, body, List.of(), Map.of());
+    }
+
+    public static Answer json(int code, byte[] body) {
+        return json(code, Body.of(body));
     }
 
     public static Answer json(int code, JsonNode body) {
@@ -42,15 +50,20 @@ public record Answer(int code, String contentType, byte[] body, List<String> war
         return new Answer(refusal.code(), JSON, Json.write(refusal.toStatus()), List.of(), headers);
     }
 
+    /** The whole content in one array. */
+    public byte[] body() {
+        return content.bytes();
+    }
+
     Answer withBody(String newContentType, byte[] newBody) {
         return new Answer(code, newContentType, newBody, warnings, headers);
     }
 
     public Answer withWarnings(List<String> more) {
-        return more.isEmpty() ? this : new Answer(code, contentType, body, List.copyOf(more), headers);
+        return more.isEmpty() ? this : new Answer(code, contentType, content, List.copyOf(more), headers);
     }
 
     public Answer withHeaders(Map<String, String> more) {
-        return new Answer(code, contentType, body, warnings, more);
+        return new Answer(code, contentType, content, warnings, more);
     }
 }

@@ -64,7 +64,7 @@ enum JsonFormat {
     /** Formats the response; does not change responses that are not JSON. */
     Answer apply(Answer answer) {
         boolean plainJson = answer.contentType().startsWith(Answer.JSON)
-                && answer.body().length > 0
+                && answer.content().length() > 0
                 && !answer.headers().containsKey("Content-Encoding");
         if (this == COMPACT || !plainJson) {
             return answer;

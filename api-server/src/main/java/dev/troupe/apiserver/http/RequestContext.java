@@ -4,16 +4,13 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.httpproxy.TcpKeepAlive;
 import dev.troupe.protocol.object.RequestOrigin;
-import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -180,7 +177,7 @@ public final class RequestContext {
 
     /** Reports the response to the audit log, and then sends it. */
     private void conclude(Answer plain, Answer shown) {
-        if (!isOver() && !turn.answer(shown.body().length, this::breakOff)) {
+        if (!isOver() && !turn.answer(shown.content().length(), this::breakOff)) {
             Answer busy = Answer.refusal(Turn.BUSY);
             conclude(busy, busy);
             return;
@@ -251,7 +248,6 @@ public final class RequestContext {
             return;
         }
         HttpServerResponse response = request.response();
-        byte[] body = answer.body();
         response.setStatusCode(answer.code());
         CONTENT_TYPE.respond(request, answer.contentType().equals(Answer.JSON) ? JSON : answer.contentType());
         CACHE_CONTROL.respond(request, NO_CACHE);
@@ -271,17 +267,12 @@ public final class RequestContext {
             response.endHandler(sent -> closeSoon());
         }
         if (request.method() == HttpMethod.HEAD) {
-            response.putHeader("Content-Length", Integer.toString(body.length))
+            response.putHeader("Content-Length", Long.toString(answer.content().length()))
                     .end()
                     .onComplete(sent -> turn.over());
         } else {
-            response.end(uncopied(body)).onComplete(sent -> turn.over());
+            BodyTransfer.start(context, response, answer.content(), turn::over);
             turn.answered();
         }
-    }
-
-    /** A buffer on the array itself. The public API of Vert.x copies it, which costs memory for long lists. */
-    private static Buffer uncopied(byte[] body) {
-        return BufferInternal.buffer(Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(body)));
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.apiserver.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.StoredObject;
 
 /** Only the metadata of objects: PartialObjectMetadata and its list. */
@@ -26,7 +27,7 @@ final class MetadataRenderer implements ResponseSerializer {
     }
 
     @Override
-    public byte[] list(Page page) {
+    public Body list(Page page) {
         return Lists.write(apiVersion, KIND + "List", page, this::object);
     }
 

@@ -1,6 +1,7 @@
 package dev.troupe.apiserver.render;
 
 import dev.troupe.api.Json;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.protocol.object.StoredObject;
 
@@ -22,7 +23,7 @@ final class PlainRenderer implements ResponseSerializer {
     }
 
     @Override
-    public byte[] list(Page page) {
+    public Body list(Page page) {
         Page served = served(page);
         String kind = resource.kind().kind() + "List";
         return served.objects().stream().anyMatch(resource.conversion()::changes)

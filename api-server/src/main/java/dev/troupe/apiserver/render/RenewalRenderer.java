@@ -3,6 +3,7 @@ package dev.troupe.apiserver.render;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.MicroTime;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
@@ -45,7 +46,7 @@ final class RenewalRenderer implements ResponseSerializer {
     }
 
     @Override
-    public byte[] list(Page page) {
+    public Body list(Page page) {
         List<StoredObject> objects = page.objects().stream().map(this::current).toList();
         return shown.list(new Page(page.revision(), objects, page.continueToken(), page.remaining()));
     }

@@ -1,12 +1,13 @@
 package dev.troupe.apiserver.render;
 
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.StoredObject;
 
 /** Serializes objects in the format that a client requests. All results are JSON in UTF-8. */
 public interface ResponseSerializer {
     byte[] object(StoredObject object);
 
-    byte[] list(Page page);
+    Body list(Page page);
 
     /** The content of the {@code object} field of a watch event. {@code first} for the first event of a watch. */
     byte[] event(StoredObject object, boolean first);

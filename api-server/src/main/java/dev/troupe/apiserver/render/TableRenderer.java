@@ -3,6 +3,7 @@ package dev.troupe.apiserver.render;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.table.TableColumn;
 import dev.troupe.apiserver.table.TablePrinter;
@@ -47,13 +48,13 @@ final class TableRenderer implements ResponseSerializer {
     }
 
     @Override
-    public byte[] list(Page page) {
+    public Body list(Page page) {
         ObjectNode table = table(Lists.metadata(page), true);
         ArrayNode rows = table.putArray("rows");
         for (StoredObject object : resource.conversion().served(page.objects())) {
             rows.add(row(object));
         }
-        return Json.write(table);
+        return Body.of(Json.write(table));
     }
 
     @Override

@@ -5,33 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ListsTest {
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 3})
-    void writesStoredObjectsAsIfOneByOne(int count) {
+    @CsvSource({"0, 0, 1", "1, 10, 1", "3, 10, 1", "1, 500000, 1", "3, 500000, 3", "3, 70000, 2", "1000, 1000, 9"})
+    void writesStoredObjectsAsIfOneByOne(int count, int bytesEach, int chunks) {
         List<StoredObject> objects =
-                IntStream.range(0, count).mapToObj(ListsTest::configMap).toList();
+                IntStream.range(0, count).mapToObj(i -> configMap(i, bytesEach)).toList();
         Page page = new Page(12, objects, "next", 7L);
-        byte[] list = Lists.writeStored("v1", "ConfigMapList", page);
-        assertThat(list).isEqualTo(Lists.write("v1", "ConfigMapList", page, StoredObject::json));
+        Body body = Lists.writeStored("v1", "ConfigMapList", page);
+        assertThat(body).hasSize(chunks);
+        byte[] list = body.bytes();
+        assertThat(list)
+                .isEqualTo(Lists.write("v1", "ConfigMapList", page, StoredObject::json)
+                        .bytes());
 
         ObjectNode expected = (ObjectNode) Json.read("""
                 {"kind":"ConfigMapList","apiVersion":"v1",\
                 "metadata":{"resourceVersion":"12","continue":"next","remainingItemCount":7},"items":[]}""");
         objects.forEach(object -> expected.withArray("items").add(object.tree()));
         assertThat(Json.read(list)).isEqualTo(expected);
+        assertThat(list).endsWith((byte) ']', (byte) '}');
     }
 
-    private static StoredObject configMap(int number) {
+    private static StoredObject configMap(int number, int bytes) {
         String name = "map-" + number;
         ObjectNode tree = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         tree.putObject("metadata").put("name", name);
+        tree.putObject("data").put("text", "x".repeat(bytes));
         return StoredObject.of(new ResourceKey("configmaps", "default", name), tree)
                 .at(8 + number);
     }

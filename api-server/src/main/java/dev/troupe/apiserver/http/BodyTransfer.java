@@ -1,0 +1,59 @@
+package dev.troupe.apiserver.http;
+
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.Iterator;
+
+/** Sends a body. It creates each chunk when the socket has taken the one before, so a slow client occupies no memory. */
+final class BodyTransfer {
+    private final Context context;
+    private final HttpServerResponse response;
+    private final Iterator<byte[]> chunks;
+    private final Runnable over;
+
+    private BodyTransfer(Context context, HttpServerResponse response, Iterator<byte[]> chunks, Runnable over) {
+        this.context = context;
+        this.response = response;
+        this.chunks = chunks;
+        this.over = over;
+    }
+
+    /**
+     * Ends the response with this body. Call this on the event loop of the context.
+     *
+     * @param over runs when all is sent, or when the client has gone
+     */
+    static void start(Context context, HttpServerResponse response, Body body, Runnable over) {
+        Iterator<byte[]> chunks = body.iterator();
+        byte[] first = chunks.next();
+        if (chunks.hasNext()) {
+            response.putHeader(HttpHeaders.CONTENT_LENGTH, Long.toString(body.length()));
+        }
+        new BodyTransfer(context, response, chunks, over).send(first);
+    }
+
+    private void send(byte[] chunk) {
+        if (!chunks.hasNext()) {
+            response.end(uncopied(chunk)).onComplete(sent -> over.run());
+            return;
+        }
+        // A new task for each chunk lets other connections take turns.
+        response.write(uncopied(chunk))
+                .onComplete(sent -> context.runOnContext(turn -> {
+                    if (sent.failed() || response.closed()) {
+                        over.run();
+                    } else {
+                        send(chunks.next());
+                    }
+                }));
+    }
+
+    /** A buffer on the array itself, which the public API of Vert.x would copy. */
+    private static Buffer uncopied(byte[] chunk) {
+        return BufferInternal.buffer(Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(chunk)));
+    }
+}
