@@ -28,7 +28,7 @@ import dev.troupe.app.cli.TokenCommand;
 import dev.troupe.app.cli.UpCommand;
 import dev.troupe.app.cli.UpgradeCommand;
 import dev.troupe.app.cli.UserCommand;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,7 +39,10 @@ import picocli.CommandLine.Command;
         description = "A container orchestrator that speaks Kubernetes' API.",
         mixinStandardHelpOptions = true,
         version = "troupe " + TroupeVersion.TEXT,
-        subcommands = {
+        footer = {"", "In a checkout also: ./troupe test, ./troupe bench and ./troupe package."})
+public final class Main implements Runnable {
+
+    private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
             DownCommand.class,
             StatusCommand.class,
@@ -67,10 +70,7 @@ import picocli.CommandLine.Command;
             JvmOptionsCommand.class,
             TrainCommand.class,
             TrainRunCommand.class,
-            CommandLine.HelpCommand.class
-        },
-        footer = {"", "In a checkout also: ./troupe test, ./troupe bench and ./troupe package."})
-public final class Main implements Runnable {
+            CommandLine.HelpCommand.class);
 
     /** Commands that work for a node, with their output in a log file. */
     private static final Set<String> LOGGING = Set.of("node-run", "restore-run", "train-run");
@@ -83,18 +83,37 @@ public final class Main implements Runnable {
             // Before anything logs: commands print messages for users; log messages are for a node's log.
             System.setProperty("troupe.log-level", "WARN");
         }
-        int exitCode = commandLine().execute(arguments);
+        int exitCode = commandLine(needed(arguments)).execute(arguments);
         if (exitCode != NodeRunCommand.KEEPS_RUNNING) {
             System.exit(exitCode);
         }
     }
 
-    /** All commands; a failure prints one line, and the exit code is 1. */
+    /** Only the command that the arguments name, because reading the options of all would delay each start. */
+    private static List<Class<?>> needed(String[] arguments) {
+        for (Class<?> command : COMMANDS) {
+            Command declared = command.getAnnotation(Command.class);
+            if (arguments.length > 0 && declared.name().equals(arguments[0]) && !declared.helpCommand()) {
+                return List.of(command);
+            }
+        }
+        return COMMANDS;
+    }
+
+    /** All commands. */
     static CommandLine commandLine() {
+        return commandLine(COMMANDS);
+    }
+
+    /** A failure prints one line, and the exit code is 1. */
+    private static CommandLine commandLine(List<Class<?>> subcommands) {
         CommandLine commands = new CommandLine(new Main());
+        subcommands.forEach(commands::addSubcommand);
         addHelp(commands);
-        // All arguments from the first one on are kubectl's.
-        Objects.requireNonNull(commands.getSubcommands().get("kubectl")).setStopAtPositional(true);
+        CommandLine kubectl = commands.getSubcommands().get("kubectl");
+        if (kubectl != null) {
+            kubectl.setStopAtPositional(true); // all arguments from the first one on are kubectl's
+        }
         return commands.setUnmatchedOptionsArePositionalParams(false)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     command.getErr().println("troupe: " + Failures.text(failure));
@@ -121,6 +140,6 @@ public final class Main implements Runnable {
 
     @Override
     public void run() {
-        CommandLine.usage(this, System.out);
+        commandLine().usage(System.out);
     }
 }

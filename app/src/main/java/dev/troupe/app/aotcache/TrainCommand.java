@@ -26,7 +26,7 @@ public final class TrainCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path home = Path.of(System.getProperty("troupe.home", "."));
         Path cache = JvmOptions.cache(home);
-        SealedJars.unseal(cache.resolveSibling("lib"));
+        PlainJars.make(cache.resolveSibling("lib"));
         Path next = cache.resolveSibling("next.aot");
         Path directory = Files.createTempDirectory("troupe-train");
         try {

@@ -178,6 +178,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                     "--username=" + ROLE,
                     "--pwfile=" + passwordFile,
                     "--auth=scram-sha-256",
+                    // Iterations slow down the guessing of weak passwords, and each connection. This one is random.
+                    "--set=scram_iterations=1",
                     "--encoding=UTF8",
                     "--locale=C",
                     "--no-instructions"));

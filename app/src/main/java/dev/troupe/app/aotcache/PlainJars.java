@@ -1,0 +1,68 @@
+package dev.troupe.app.aotcache;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.Manifest;
+
+/**
+ * Removes the seals and signatures of jars, which do not work with the JVM's cache.
+ *
+ * <p>The cache contains the paths of its jars: after they have moved (from a build into a package, or with a copied
+ * checkout), a class from a sealed jar would keep the JVM from starting. Classes from signed jars are not cached. The
+ * JVM would check them at each start, but accept any signer.
+ */
+final class PlainJars {
+    private PlainJars() {}
+
+    static void make(Path folder) throws IOException {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
+            for (Path jar : jars) {
+                try (FileSystem files = FileSystems.newFileSystem(jar)) {
+                    Path manifest = files.getPath("META-INF", "MANIFEST.MF");
+                    if (Files.exists(manifest)) {
+                        simplify(manifest);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void simplify(Path file) throws IOException {
+        Manifest manifest;
+        try (InputStream in = Files.newInputStream(file)) {
+            manifest = new Manifest(in);
+        }
+        boolean sealed = manifest.getMainAttributes().remove(Attributes.Name.SEALED) != null;
+        for (Attributes section : manifest.getEntries().values()) {
+            sealed |= section.remove(Attributes.Name.SEALED) != null;
+        }
+        boolean signed = removeSignatures(file.getFileSystem().getPath("META-INF"));
+        if (signed) {
+            manifest.getEntries().clear(); // the digest of each file
+        }
+        if (sealed || signed) {
+            try (OutputStream out = Files.newOutputStream(file)) {
+                manifest.write(out);
+            }
+        }
+    }
+
+    /** Returns whether there were any. */
+    private static boolean removeSignatures(Path folder) throws IOException {
+        boolean signed = false;
+        try (DirectoryStream<Path> signatures = Files.newDirectoryStream(folder, "*.{SF,DSA,RSA,EC}")) {
+            for (Path signature : signatures) {
+                Files.delete(signature);
+                signed = true;
+            }
+        }
+        return signed;
+    }
+}
