@@ -22,6 +22,10 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
 @Command(name = "train-run", hidden = true, description = "Runs a node for some seconds; train calls this.")
 public final class TrainRunCommand implements Callable<Integer> {
+    private static final int FEW_OBJECTS = 200;
+    /** Enough that the JVM optimizes what runs once for each of them. */
+    private static final int MANY_OBJECTS = 1000;
+
     @Parameters(paramLabel = "DIR", description = "A folder for the node's state, which the caller removes.")
     private Path directory = Path.of("train");
 
@@ -33,8 +37,8 @@ public final class TrainRunCommand implements Callable<Integer> {
         Pki identities = Pki.open(pki, List.of("127.0.0.1"), List.of("train"), Instant.now());
         NodeServer node = start(1, identities, Map.of());
         String server = "https://127.0.0.1:" + node.port();
-        new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1).objects();
-        TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2);
+        new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, FEW_OBJECTS).objects();
+        TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2, MANY_OBJECTS);
         workload.objects();
         DatabaseAddress database =
                 EmbeddedPostgres.running(directory.resolve("database")).orElseThrow();
@@ -50,6 +54,7 @@ public final class TrainRunCommand implements Callable<Integer> {
                         database.password()));
         workload.pods();
         second.stop();
+        workload.scheduling();
         TrainingClasses.load(Path.of(Installation.current().classPath()).resolveSibling("lib"), directory);
         node.stop();
         return 0;

@@ -17,7 +17,6 @@ import java.util.concurrent.Future;
 
 /** The requests of a training run: a little of everything that a cluster does in its first minute. */
 final class TrainingWorkload {
-    private static final int OBJECTS = 300;
     private static final int CLIENTS = 16;
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
@@ -25,6 +24,14 @@ final class TrainingWorkload {
             {"apiVersion":"v1","kind":"Pod","metadata":{"name":"pod-%d","labels":{"app":"a"}},\
             "spec":{"containers":[{"name":"c","image":"busybox:1.37","command":["sleep","3600"],\
             "resources":{"requests":{"cpu":"1m","memory":"1Mi"}}}],"terminationGracePeriodSeconds":0}}""";
+    private static final String NODE = """
+            {"apiVersion":"v1","kind":"Node","metadata":{"name":"node-%d","labels":{"machine":"none"}},\
+            "status":{"allocatable":{"cpu":"64","memory":"256Gi","pods":"250"},\
+            "conditions":[{"type":"Ready","status":"True"}]}}""";
+    private static final String SELECTIVE_POD = """
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"selective-%d","labels":{"app":"b"}},\
+            "spec":{"nodeSelector":{"machine":"none"},"tolerations":[{"operator":"Exists"}],\
+            "containers":[{"name":"c","image":"busybox:1.37","resources":{"requests":{"cpu":"100m","memory":"100Mi"}}}]}}""";
     private static final String MAP = """
             {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d"},"data":{"k":"%s"}}""";
     private static final String DEPLOYMENT = """
@@ -34,8 +41,11 @@ final class TrainingWorkload {
 
     private final String server;
     private final HttpClient client;
+    private final int objects;
 
-    TrainingWorkload(String server, Pki identities, HttpClient.Version version) {
+    /** @param objects how many of each kind it creates */
+    TrainingWorkload(String server, Pki identities, HttpClient.Version version, int objects) {
+        this.objects = objects;
         this.server = server;
         this.client = HttpClient.newBuilder()
                 .sslContext(identities.admin().tls(identities.authority().self().certificate(), InstantSource.system()))
@@ -71,14 +81,26 @@ final class TrainingWorkload {
         send("DELETE", "/apis/apps/v1/namespaces/default/deployments/web", "", "");
     }
 
+    /** Pods for nodes that exist only in the API: the scheduler's work without that of an agent. */
+    void scheduling() throws InterruptedException, ExecutionException {
+        for (int i = 0; i < CLIENTS; i++) {
+            send("POST", "/api/v1/nodes", NODE.formatted(i), "application/json");
+        }
+        HttpRequest watch =
+                HttpRequest.newBuilder(URI.create(server + PODS + "?watch=1")).build();
+        Future<?> events = client.sendAsync(watch, BodyHandlers.discarding());
+        each(i -> send("POST", PODS, SELECTIVE_POD.formatted(i), "application/json"));
+        events.cancel(true);
+    }
+
     private interface Step {
         void run(int number);
     }
 
-    private static void each(Step step) throws InterruptedException, ExecutionException {
+    private void each(Step step) throws InterruptedException, ExecutionException {
         try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
             List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < OBJECTS; i++) {
+            for (int i = 0; i < objects; i++) {
                 int number = i;
                 running.add(threads.submit(() -> step.run(number)));
             }

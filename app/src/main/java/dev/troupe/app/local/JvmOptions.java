@@ -18,6 +18,7 @@ public final class JvmOptions {
 
     private static final int LEAST_HEAP_MEBIBYTES = 224;
     private static final int MOST_HEAP_MEBIBYTES = 4096;
+    private static final int TRAINING_HEAP_MEBIBYTES = 320;
     private static final int HEAP_PART_OF_MEMORY = 4;
     private static final long BYTES_A_MEBIBYTE = 1L << 20;
 
@@ -30,13 +31,42 @@ public final class JvmOptions {
      * What waits for an fsync must not leave the young generation, where garbage costs nothing. A larger one has longer
      * pauses, and all of it is resident.
      */
-    private static final int YOUNG_MEBIBYTES = 32;
+    private static final int YOUNG_MEBIBYTES = 16;
 
-    private static final int FIRST_OLD_MEBIBYTES = 32;
+    private static final int FIRST_OLD_MEBIBYTES = 48;
 
     /** With these limits the optimizing compiler needs less than half of its usual time. */
     private static final List<String> BRIEF_OPTIMIZATION =
             List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5");
+
+    /**
+     * A method that the cache knows is compiled after 2^9 calls, and optimized after 2^12 more. With lower limits, a start
+     * would spend more time in the compilers than they save.
+     */
+    private static final List<String> LATE_COMPILATION = List.of(
+            "-XX:Tier0InvokeNotifyFreqLog=9",
+            "-XX:Tier0BackedgeNotifyFreqLog=12",
+            "-XX:Tier2InvokeNotifyFreqLog=12",
+            "-XX:Tier2BackedgeNotifyFreqLog=17");
+
+    /**
+     * The cache gets the profile of each method that the training run has optimized. With these options a few hundred calls
+     * are enough, and no method waits for the compiler, whose result is not kept.
+     */
+    private static final List<String> EARLY_OPTIMIZATION = List.of(
+            "-XX:TieredStopAtLevel=4",
+            "-XX:Tier3InvocationThreshold=100",
+            "-XX:Tier3InvokeNotifyFreqLog=8",
+            "-XX:Tier3DelayOn=100000",
+            "-XX:Tier4InvocationThreshold=700",
+            "-XX:Tier4MinInvocationThreshold=400",
+            "-XX:Tier4CompileThreshold=5000",
+            "-XX:Tier4LoadFeedback=100000",
+            "-XX:TieredCompileTaskTimeout=1000000",
+            "-XX:MaxInlineLevel=0",
+            "-XX:LoopOptsCount=5",
+            "-XX:-DoEscapeAnalysis",
+            "-XX:ReservedCodeCacheSize=128m");
 
     private JvmOptions() {}
 
@@ -50,6 +80,7 @@ public final class JvmOptions {
         options.addAll(sized(Runtime.getRuntime().availableProcessors() / nodes, heap));
         Path cache = cache(home);
         if (Files.exists(cache)) {
+            options.addAll(LATE_COMPILATION);
             options.add("-XX:AOTCache=" + cache);
             // A cache of other class files is ignored; that costs time, but is not worth a message at every start.
             options.add("-Xlog:aot=off");
@@ -66,9 +97,8 @@ public final class JvmOptions {
      */
     public static List<String> forTraining(Path home, Path cache) {
         List<String> options = common(home);
-        options.addAll(sized(1, LEAST_HEAP_MEBIBYTES));
-        // The cache records the level of each compiled method, and those of level 1 would never be optimized.
-        options.add("-XX:TieredStopAtLevel=2");
+        options.addAll(List.of("-XX:+UseSerialGC", "-Xmx" + TRAINING_HEAP_MEBIBYTES + "m"));
+        options.addAll(EARLY_OPTIMIZATION);
         options.add("-XX:MaxMetaspaceSize=1g"); // writing the cache takes as much again as its classes
         options.add("-XX:AOTCacheOutput=" + cache);
         return options;
@@ -101,6 +131,7 @@ public final class JvmOptions {
                 "-XX:+UseSerialGC",
                 "-Xmn" + YOUNG_MEBIBYTES + "m",
                 "-Xms" + (YOUNG_MEBIBYTES + FIRST_OLD_MEBIBYTES) + "m",
+                "-XX:SurvivorRatio=6",
                 // Returns memory after the first full collection, not after the fourth one.
                 "-XX:-ShrinkHeapInSteps",
                 // What survives one collection is mostly a stored object; copying it again would only take time.
@@ -127,6 +158,9 @@ public final class JvmOptions {
                 "-XX:MinHeapFreeRatio=20",
                 "-XX:MaxHeapFreeRatio=40",
                 "-Xss512k",
+                // Fewer misses in the processor's table of pages, which are expensive in virtual machines.
+                "-XX:+UseTransparentHugePages",
+                "-XX:+SegmentedCodeCache",
                 "-XX:+UseCompactObjectHeaders",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:MaxMetaspaceSize=160m",

@@ -19,11 +19,11 @@ class JvmOptionsTest {
     @ParameterizedTest
     @CsvSource({
         // a machine with one core and 512 MB, with two cores and 2 or 24 GB; three nodes on eight cores
-        "1, 224, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:TieredStopAtLevel=1",
-        "2, 512, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:MaxInlineLevel=4",
-        "2, 4096, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:MaxInlineLevel=4",
+        "1, 224, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:TieredStopAtLevel=1",
+        "2, 512, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:MaxInlineLevel=4",
+        "2, 4096, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:MaxInlineLevel=4",
         // many cores without memory; eight cores and 32 GB; 32 cores
-        "8, 512, -XX:+UseSerialGC -Xmn32m -Xms64m -XX:MaxInlineLevel=4",
+        "8, 512, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:MaxInlineLevel=4",
         "8, 4096, -XX:+UseG1GC -Xms128m",
         "32, 4096, -XX:+UseG1GC -Xms128m",
     })
@@ -33,12 +33,12 @@ class JvmOptionsTest {
         assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(cores == 1);
     }
 
-    /** The last option counts. With a cache from level 1, no machine would optimize the methods of a request. */
+    /** The last option counts. Only methods that the training run optimizes have a profile in the cache. */
     @Test
-    void theCacheLeavesMethodsOpenToOptimization(@TempDir Path home) {
+    void theTrainingRunOptimizes(@TempDir Path home) {
         assertThat(JvmOptions.forTraining(home, home.resolve("cache")))
                 .filteredOn(option -> option.startsWith("-XX:TieredStopAtLevel"))
                 .last()
-                .isEqualTo("-XX:TieredStopAtLevel=2");
+                .isEqualTo("-XX:TieredStopAtLevel=4");
     }
 }
