@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "compare",
         description = "Requests, watches, lists and scheduling on Troupe and on another cluster, as ratios.")
 final class CompareBenchmark implements Callable<Integer> {
-    private static final int OTHER_ROUNDS = 3;
+    private static final int SCHEDULING_ROUNDS = 3;
 
     @Mixin
     private BenchmarkOptions target = new BenchmarkOptions();
@@ -31,7 +31,7 @@ final class CompareBenchmark implements Callable<Integer> {
     @Option(
             names = "--rounds",
             defaultValue = "3",
-            description = "The rounds of requests after the first one; the medians count.")
+            description = "The rounds of requests after the first one, and of watches and lists; the medians count.")
     private int rounds;
 
     @Option(
@@ -56,9 +56,9 @@ final class CompareBenchmark implements Callable<Integer> {
                 String load = "compare n=" + count + " c=" + callers;
                 compare(load + " first", 1, ours, other, each -> each.requests(count));
                 compare(load, rounds, ours, other, each -> each.requests(count));
-                compare("compare", OTHER_ROUNDS, ours, other, ComparedCluster::watchAndList);
+                compare("compare", rounds, ours, other, ComparedCluster::watchAndList);
                 if (pods > 0) {
-                    compare("compare pods=" + pods, OTHER_ROUNDS, ours, other, each -> each.schedule(pods));
+                    compare("compare pods=" + pods, SCHEDULING_ROUNDS, ours, other, each -> each.schedule(pods));
                 }
             }
         }

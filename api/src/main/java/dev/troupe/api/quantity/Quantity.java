@@ -34,6 +34,11 @@ public final class Quantity implements Comparable<Quantity> {
     /** Zero, written {@code 0}. */
     public static final Quantity ZERO = new Quantity(BigDecimal.ZERO, Style.DECIMAL);
 
+    /** Each pod's amounts are parsed a dozen times, and most pods have the same. Threads may replace each other's entries. */
+    private static final @Nullable Parsed[] RECENT = new Parsed[256];
+
+    private record Parsed(String text, Quantity quantity) {}
+
     private final BigDecimal amount;
     private final Style style;
 
@@ -48,6 +53,16 @@ public final class Quantity implements Comparable<Quantity> {
      * @throws IllegalArgumentException with Kubernetes' message for an invalid text
      */
     public static Quantity parse(String text) {
+        int slot = text.hashCode() & (RECENT.length - 1);
+        Parsed known = RECENT[slot];
+        if (known == null || !known.text.equals(text)) {
+            known = new Parsed(text, read(text));
+            RECENT[slot] = known;
+        }
+        return known.quantity;
+    }
+
+    private static Quantity read(String text) {
         int numberEnd = endOfNumber(text);
         int letters = numberEnd;
         while (letters < text.length() && "eEinumkKMGTP".indexOf(text.charAt(letters)) >= 0) {

@@ -39,15 +39,13 @@ public final class JvmOptions {
     private static final List<String> BRIEF_OPTIMIZATION =
             List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5");
 
-    /**
-     * A method that the cache knows is compiled after 2^9 calls, and optimized after 2^12 more. With lower limits, a start
-     * would spend more time in the compilers than they save.
-     */
-    private static final List<String> LATE_COMPILATION = List.of(
-            "-XX:Tier0InvokeNotifyFreqLog=9",
-            "-XX:Tier0BackedgeNotifyFreqLog=12",
-            "-XX:Tier2InvokeNotifyFreqLog=12",
-            "-XX:Tier2BackedgeNotifyFreqLog=17");
+    /** Without a core for the compiler, it costs more than it saves for methods that run only some hundred times. */
+    private static final List<String> LATE_CLIENT_COMPILER =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:Tier0InvokeNotifyFreqLog=9", "-XX:Tier0BackedgeNotifyFreqLog=12");
+
+    /** A method with a profile in the cache is optimized after 2^12 calls. With fewer, a start would optimize too much. */
+    private static final List<String> LATE_OPTIMIZATION =
+            List.of("-XX:Tier2InvokeNotifyFreqLog=12", "-XX:Tier2BackedgeNotifyFreqLog=17");
 
     /**
      * The cache gets the profile of each method that the training run has optimized. With these options a few hundred calls
@@ -80,7 +78,7 @@ public final class JvmOptions {
         options.addAll(sized(Runtime.getRuntime().availableProcessors() / nodes, heap));
         Path cache = cache(home);
         if (Files.exists(cache)) {
-            options.addAll(LATE_COMPILATION);
+            options.addAll(LATE_OPTIMIZATION);
             options.add("-XX:AOTCache=" + cache);
             // A cache of other class files is ignored; that costs time, but is not worth a message at every start.
             options.add("-Xlog:aot=off");
@@ -139,10 +137,7 @@ public final class JvmOptions {
                 "-XX:ReservedCodeCacheSize=64m",
                 // No full collection for the code cache while less than this is used.
                 "-XX:SweeperThreshold=60"));
-        options.addAll(
-                cores > 1 && heapMebibytes > LEAST_HEAP_MEBIBYTES
-                        ? BRIEF_OPTIMIZATION
-                        : List.of("-XX:TieredStopAtLevel=1"));
+        options.addAll(cores > 1 && heapMebibytes > LEAST_HEAP_MEBIBYTES ? BRIEF_OPTIMIZATION : LATE_CLIENT_COMPILER);
         return options;
     }
 
