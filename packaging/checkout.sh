@@ -164,8 +164,8 @@ publish() {
   done
 }
 
-# Runs a node for a few seconds after each build, so that the JVM's cache contains loaded and linked classes. Without
-# the cache, starting takes three times as long. TROUPE_CACHE=no skips this step.
+# Runs a node under load after each build, so that the JVM's cache contains linked classes and profiles. Without the
+# cache, starting takes three times as long. TROUPE_CACHE=no skips this step.
 train() {
   [ "${TROUPE_CACHE:-}" != no ] && [ "${TROUPE_BUILD:-}" != no ] || return 0
   [ -f "$program/trained" ] || one_at_a_time make_cache
@@ -174,7 +174,7 @@ train() {
 make_cache() {
   [ ! -f "$program/trained" ] || return 0
   ensure_user
-  say "preparing the JVM's cache (once after a build; takes up to a minute)"
+  say "preparing the JVM's cache (once after a build; takes about a minute)"
   prepare dev.troupe.app.Main
   "${java[@]}" train || say "could not create the JVM's cache, so nodes start slowly; see $program/train.log"
   touch "$program/trained"

@@ -30,7 +30,7 @@ make_program() {
   # Java uses the CA certificates of the target machine, not those of the build machine.
   ln -sf /etc/ssl/certs/java/cacerts "$program/runtime/lib/security/cacerts"
   chmod -R u+w,go=rX "$program"
-  say "preparing the JVM's cache (takes up to a minute)"
+  say "preparing the JVM's cache (takes about a minute)"
   "$program/troupe" train || {
     cat "$program/train.log" >&2
     exit 1

@@ -156,6 +156,7 @@ public final class JvmOptions {
                 // Fewer misses in the processor's table of pages, which are expensive in virtual machines.
                 "-XX:+UseTransparentHugePages",
                 "-XX:+SegmentedCodeCache",
+                "-Xlog:pagesize=off", // no warning if the kernel has none
                 "-XX:+UseCompactObjectHeaders",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:MaxMetaspaceSize=160m",
