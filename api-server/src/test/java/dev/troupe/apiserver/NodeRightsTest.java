@@ -321,6 +321,16 @@ final class NodeRightsTest {
         assertForbidden(worker.send("DELETE", "/api/v1/nodes/w1", "application/json", ""), "cannot delete resource");
     }
 
+    /** The entity reads half of a surrogate pair as U+FFFD, and drops the unknown field. */
+    @Test
+    void aPatchThatOnlyGoWouldReadIsCheckedToo() throws Exception {
+        assertForbidden(
+                worker.merge(
+                        "/api/v1/nodes/w1",
+                        "{\"\\ud800\":1,\"metadata\":{\"labels\":{\"node-role.kubernetes.io/control-plane\":\"\"}}}"),
+                "is not allowed to modify labels: node-role.kubernetes.io/control-plane");
+    }
+
     private static HttpResponse<String> event(String name, String kind, String about) throws Exception {
         var event = WorkerFixture.object("Event", "default", name);
         event.putObject("involvedObject")

@@ -31,7 +31,7 @@ public final class Json {
      * Jackson keeps all field names in a table, and copies it for each document with a new name. Most stored objects have
      * such names in their managedFields. Without the table it does not report invalid UTF-8, so this is not for requests.
      */
-    private static final ObjectMapper TRUSTING =
+    private static final ObjectMapper STORED =
             mapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES));
 
     private Json() {}
@@ -59,15 +59,24 @@ public final class Json {
         return CompactNodes.FACTORY.arrayNode();
     }
 
-    /** A parser for bytes that Troupe itself wrote. */
-    public static JsonParser parser(byte[] json) throws IOException {
-        return TRUSTING.createParser(json);
+    /** A parser for the text of a stored object. */
+    public static JsonParser storedParser(byte[] json) throws IOException {
+        return STORED.createParser(json);
     }
 
-    /** Parses bytes that Troupe itself wrote. */
+    /** Parses the text of a stored object. */
+    public static JsonNode readStored(byte[] json) {
+        return read(STORED, json);
+    }
+
+    /** Parses bytes that should be JSON. */
     public static JsonNode read(byte[] json) {
+        return read(MAPPER, json);
+    }
+
+    private static JsonNode read(ObjectMapper mapper, byte[] json) {
         try {
-            return TRUSTING.readTree(json);
+            return mapper.readTree(json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

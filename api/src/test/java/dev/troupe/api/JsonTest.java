@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +33,10 @@ class JsonTest {
     void newFieldNamesDoNotMakeReadingExpensive() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         int documents = 3000;
-        Json.read(document(-1));
+        Json.readStored(document(-1));
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < documents; i++) {
-            assertThat(Json.read(document(i)).size()).isOne();
+            assertThat(Json.readStored(document(i)).size()).isOne();
         }
 
         assertThat((threads.getCurrentThreadAllocatedBytes() - before) / documents)
@@ -44,10 +44,10 @@ class JsonTest {
     }
 
     @Test
-    void theMapperForRequestsRefusesInvalidUtf8() {
+    void readingRefusesInvalidUtf8() {
         byte[] latin1 = "{\"a\":\"ä\"}".getBytes(StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> Json.mapper().readTree(latin1)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Json.read(latin1)).isInstanceOf(UncheckedIOException.class);
     }
 
     private static byte[] document(int number) {

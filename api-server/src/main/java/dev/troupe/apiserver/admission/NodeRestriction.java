@@ -18,7 +18,6 @@ import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.rbac.AccessAttributes;
 import dev.troupe.rbac.RbacIndex;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -293,14 +292,8 @@ public final class NodeRestriction implements ObjectClient {
     }
 
     private static ObjectNode body(String node, WriteRequest.Patch patch) {
-        if (PLAIN.contains(patch.type())) {
-            try {
-                if (PatchBody.of(patch) instanceof ObjectNode body) {
-                    return body;
-                }
-            } catch (UncheckedIOException e) {
-                throw ApiException.badRequest("the patch is not JSON");
-            }
+        if (PLAIN.contains(patch.type()) && PatchBody.of(patch) instanceof ObjectNode body) {
+            return body;
         }
         throw refused(patch, "node \"" + node + "\" may send merge patches and strategic merge patches only");
     }

@@ -1,19 +1,20 @@
 package dev.troupe.apiserver.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.api.patch.Patches;
 import dev.troupe.protocol.object.WriteRequest;
-import java.io.UncheckedIOException;
 
-/** Parses a patch for admission, before the object's entity applies it. */
+/** Parses a patch for admission. It uses the parser of the entity, which must not apply anything that was not seen. */
 final class PatchBody {
     private PatchBody() {}
 
     /** Returns an empty object for a body that is not JSON: the entity refuses it, in kube-apiserver's wording. */
     static JsonNode of(WriteRequest.Patch patch) {
         try {
-            return Json.read(patch.body());
-        } catch (UncheckedIOException broken) {
+            return Patches.parse(patch.body());
+        } catch (ApiException broken) {
             return Json.object();
         }
     }

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.audit;
 
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
 import java.util.Map;
@@ -30,13 +31,13 @@ record AuditEvent(
      * @param message for results without a Status
      * @param body JSON; empty if it is not needed
      */
-    record Result(int code, String message, byte[] body) {}
+    record Result(int code, String message, Body body) {}
 
     /** About how much memory the event uses until it is written. */
     long bytes() {
         return BASE_BYTES
                 + (long) call.uri().length()
                 + (body == null ? 0 : body.bytes().length)
-                + (result == null ? 0 : result.body().length);
+                + (result == null ? 0 : result.body().length());
     }
 }

@@ -4,6 +4,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.apiserver.audit.AuditEvent.Result;
 import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.http.AuditTrail;
+import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.http.EventLoop;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.http.ResponseTracker;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * after the server has stopped.
  */
 final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
-    private static final byte[] NOTHING = new byte[0];
+    private static final Body NOTHING = Body.of(new byte[0]);
     private static final Result CLOSED_EARLY = new Result(200, "Connection closed early", NOTHING);
 
     private final Auditor auditor;
@@ -209,7 +210,7 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
                 || info.verb().startsWith("delete");
         boolean json = answer.contentType().startsWith(Answer.JSON)
                 && !answer.headers().containsKey("Content-Encoding");
-        return new Result(answer.code(), "", needed && json ? answer.body() : NOTHING);
+        return new Result(answer.code(), "", needed && json ? answer.content() : NOTHING);
     }
 
     private void then(CompletableFuture<Boolean> written, Runnable next) {

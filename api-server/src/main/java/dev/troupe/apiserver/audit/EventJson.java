@@ -66,7 +66,7 @@ final class EventJson {
             object("requestObject", body);
         }
         if (call.policy().level().covers(Level.REQUEST_RESPONSE) && event.result() != null) {
-            object("responseObject", event.result().body());
+            object("responseObject", event.result().body().bytes());
         }
         out.writeStringField("requestReceivedTimestamp", MicroTime.format(call.received()));
         out.writeStringField("stageTimestamp", MicroTime.format(event.at()));
@@ -134,9 +134,10 @@ final class EventJson {
     /** The Status in a response; without fields if it is another object. */
     private JsonNode status(AuditEvent.Result result) {
         boolean expected = result.code() >= 400 || call.info().verb().startsWith("delete");
-        if (expected && isObject(result.body())) {
+        byte[] text = expected ? result.body().bytes() : new byte[0];
+        if (isObject(text)) {
             try {
-                JsonNode body = Json.mapper().readTree(result.body());
+                JsonNode body = Json.mapper().readTree(text);
                 return Json.text(body, "kind").equals("Status") ? body : Json.object();
             } catch (IOException e) {
                 return Json.object();

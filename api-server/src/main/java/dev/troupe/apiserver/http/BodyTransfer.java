@@ -8,7 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Iterator;
 
-/** Sends a body. It creates each chunk when the socket has taken the one before, so a slow client occupies no memory. */
+/** Sends a body. It asks for each chunk when the socket has taken the one before. */
 final class BodyTransfer {
     private final Context context;
     private final HttpServerResponse response;

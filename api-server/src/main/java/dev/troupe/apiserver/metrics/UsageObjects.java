@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Makes NodeMetrics and PodMetrics of what the nodes have answered. */
 final class UsageObjects {
@@ -74,7 +75,7 @@ final class UsageObjects {
         }
         metadata.put("creationTimestamp", Timestamps.format(now));
         ObjectNode labels = Json.object();
-        measured.header().labels().forEach(labels::put);
+        new TreeMap<>(measured.header().labels()).forEach(labels::put);
         if (!labels.isEmpty()) {
             metadata.set("labels", labels);
         }

@@ -90,7 +90,12 @@ public final class Patches {
         return ApiException.badRequest("error decoding patch: " + why);
     }
 
-    private static JsonNode parse(byte[] patch) {
+    /**
+     * The tree of a patch, as the other methods see it.
+     *
+     * @throws ApiException 400 if it is not JSON, 413 if it is too large
+     */
+    public static JsonNode parse(byte[] patch) {
         if (patch.length > MAX_BYTES) {
             throw ApiException.tooLarge("Request entity too large: limit is " + MAX_BYTES);
         }

@@ -40,9 +40,6 @@ final class AppendTransaction implements AutoCloseable {
     /** SQLSTATE classes of errors in the rows, not of the database: invalid values, violated constraints. */
     private static final List<String> ROW_FAULTS = List.of("22", "23");
 
-    /** SQLSTATE classes of errors that precede a commit: a read-only or expired transaction, a full disk. */
-    private static final List<String> REJECTIONS = List.of("25", "53");
-
     private static final String INSERT = """
             WITH appended AS (
               INSERT INTO event_journal (ordering, persistence_id, sequence_number, writer, write_timestamp,
@@ -118,11 +115,13 @@ final class AppendTransaction implements AutoCloseable {
             database.outage().over();
             return head;
         } catch (SQLException e) {
-            if (isOf(ROW_FAULTS, e) && rolledBack()) {
+            // A session that has survived its error has not committed.
+            boolean rolledBack = rolledBack();
+            if (rolledBack && blamesRow(e)) {
                 throw new RowRefused(e);
             }
             close();
-            throw new JournalException.Unavailable(Failures.text(e), committing && !isOf(REJECTIONS, e));
+            throw new JournalException.Unavailable(Failures.text(e), committing && !rolledBack);
         }
     }
 
@@ -209,9 +208,9 @@ final class AppendTransaction implements AutoCloseable {
         }
     }
 
-    private static boolean isOf(List<String> classes, SQLException e) {
+    private static boolean blamesRow(SQLException e) {
         String state = e.getSQLState();
-        return state != null && state.length() == 5 && classes.contains(state.substring(0, 2));
+        return state != null && state.length() == 5 && ROW_FAULTS.contains(state.substring(0, 2));
     }
 
     private boolean rolledBack() {

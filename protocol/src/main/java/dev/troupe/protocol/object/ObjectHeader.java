@@ -35,7 +35,7 @@ public record ObjectHeader(
      * @throws IOException if the text is no JSON object
      */
     public static ObjectHeader read(byte[] json) throws IOException {
-        try (JsonParser in = Json.parser(json)) {
+        try (JsonParser in = Json.storedParser(json)) {
             ObjectNode found = Json.object();
             in.nextToken();
             while (in.nextToken() == JsonToken.FIELD_NAME) {

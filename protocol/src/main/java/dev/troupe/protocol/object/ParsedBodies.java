@@ -31,7 +31,7 @@ final class ParsedBodies {
     static JsonNode of(byte[] body) {
         JsonNode tree = find(body);
         if (tree == null) {
-            tree = Json.read(body);
+            tree = Json.readStored(body);
             keep(body, tree);
         }
         return tree;
@@ -40,7 +40,7 @@ final class ParsedBodies {
     /** A tree of this array that nobody else has. */
     static JsonNode copy(byte[] body) {
         JsonNode shared = find(body);
-        return shared == null ? Json.read(body) : shared.deepCopy();
+        return shared == null ? Json.readStored(body) : shared.deepCopy();
     }
 
     /** Shares the tree of this array; nobody may change it from now on. */

@@ -3,10 +3,11 @@ package dev.troupe.resource.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.api.patch.Patches;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
-import java.io.UncheckedIOException;
 
 /** Limits an update to one version of its object. */
 final class PinnedRequest {
@@ -35,8 +36,8 @@ final class PinnedRequest {
     private static WriteRequest patch(WriteRequest.Patch patch, String version) {
         JsonNode body;
         try {
-            body = Json.read(patch.body());
-        } catch (UncheckedIOException broken) {
+            body = Patches.parse(patch.body());
+        } catch (ApiException broken) {
             return patch; // the entity refuses it
         }
         if (patch.type() == PatchType.JSON && body instanceof ArrayNode operations) {
