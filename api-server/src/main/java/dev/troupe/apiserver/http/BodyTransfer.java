@@ -2,6 +2,7 @@ package dev.troupe.apiserver.http;
 
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
@@ -10,6 +11,9 @@ import java.util.Iterator;
 
 /** Sends a body. It asks for each chunk when the socket has taken the one before. */
 final class BodyTransfer {
+    /** After so many, the other connections of the event loop have their turn. */
+    private static final int CHUNKS_AT_ONCE = 16;
+
     private final Context context;
     private final HttpServerResponse response;
     private final Iterator<byte[]> chunks;
@@ -36,20 +40,26 @@ final class BodyTransfer {
         new BodyTransfer(context, response, chunks, over).send(first);
     }
 
-    private void send(byte[] chunk) {
-        if (!chunks.hasNext()) {
-            response.end(uncopied(chunk)).onComplete(sent -> over.run());
-            return;
+    /** Sends what the socket takes at once. The first call does so while the request still has its seats. */
+    private void send(byte[] first) {
+        byte[] chunk = first;
+        for (int sent = 1; chunks.hasNext(); sent++) {
+            Future<Void> written = response.write(uncopied(chunk));
+            if (!written.succeeded() || sent == CHUNKS_AT_ONCE) {
+                written.onComplete(result -> context.runOnContext(turn -> resume(result.succeeded())));
+                return;
+            }
+            chunk = chunks.next();
         }
-        // A new task for each chunk lets other connections take turns.
-        response.write(uncopied(chunk))
-                .onComplete(sent -> context.runOnContext(turn -> {
-                    if (sent.failed() || response.closed()) {
-                        over.run();
-                    } else {
-                        send(chunks.next());
-                    }
-                }));
+        response.end(uncopied(chunk)).onComplete(sent -> over.run());
+    }
+
+    private void resume(boolean written) {
+        if (written && !response.closed()) {
+            send(chunks.next());
+        } else {
+            over.run();
+        }
     }
 
     /** A buffer on the array itself, which the public API of Vert.x would copy. */
