@@ -271,8 +271,7 @@ public final class RequestContext {
                     .end()
                     .onComplete(sent -> turn.over());
         } else {
-            BodyTransfer.start(context, response, answer.content(), turn::over);
-            turn.answered();
+            BodyTransfer.start(context, response, answer.content(), turn);
         }
     }
 }

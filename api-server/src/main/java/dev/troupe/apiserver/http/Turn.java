@@ -56,7 +56,7 @@ public interface Turn {
      */
     boolean answer(long bytes, Runnable late);
 
-    /** The rest depends on others: the client reads a complete response, or another server creates it. */
+    /** The rest depends on others: the client reads a complete response, or another server creates it. May be repeated. */
     void answered();
 
     /** Releases everything; may be called repeatedly. */
