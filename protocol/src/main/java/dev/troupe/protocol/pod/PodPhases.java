@@ -9,6 +9,9 @@ public final class PodPhases {
 
     /** Whether the phase is Succeeded or Failed. */
     public static boolean finished(StoredObject pod) {
+        if (!pod.mentions("\"Succeeded\"") && !pod.mentions("\"Failed\"")) {
+            return false; // without parsing
+        }
         String phase = Json.text(pod.view().path("status"), "phase");
         return phase.equals("Succeeded") || phase.equals("Failed");
     }

@@ -3,6 +3,7 @@ package dev.troupe.protocol.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.object.ObjectHeader;
+import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +25,11 @@ public final class PodClaims {
             }
         }
         return names;
+    }
+
+    /** False if the pod has no claims for sure. This needs no parsing. */
+    public static boolean mayExist(StoredObject pod) {
+        return pod.mentions("\"persistentVolumeClaim\"") || pod.mentions("\"ephemeral\"");
     }
 
     /** The claim that an ephemeral volume creates. */

@@ -85,7 +85,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
                 FeedFilter.of(Resources.PERSISTENT_VOLUMES),
                 FeedFilter.of(Resources.VOLUME_ATTACHMENTS),
                 FeedFilter.of(Resources.PODS)
-                        .matching(pod -> !pod.header().nodeName().isEmpty()));
+                        .matching(pod -> !pod.header().nodeName().isEmpty() && PodClaims.mayExist(pod)));
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     public List<FeedFilter> watched() {
         return List.of(
                 FeedFilter.of(Resources.PODS)
-                        .matching(pod -> !pod.header().nodeName().isEmpty()),
+                        .matching(pod -> !pod.header().nodeName().isEmpty() && PodClaims.mayExist(pod)),
                 FeedFilter.of(Resources.PERSISTENT_VOLUMES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUME_CLAIMS),
                 FeedFilter.of(Resources.VOLUME_ATTRIBUTES_CLASSES));
