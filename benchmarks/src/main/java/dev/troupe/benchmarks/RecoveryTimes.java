@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** What a cluster needs to work again after all its JVMs were killed. */
 final class RecoveryTimes {
+    private static final int CONFLICT = 409;
     private static final int POLL_INTERVAL_MILLIS = 20;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final Duration ANSWER = Duration.ofSeconds(10);
@@ -46,6 +47,9 @@ final class RecoveryTimes {
                 client.create(Objects.MAPS, Objects.map(name));
                 return System.nanoTime();
             } catch (IOException notYet) {
+                if (notYet instanceof ApiClient.Refused refused && refused.status() == CONFLICT) {
+                    return System.nanoTime(); // an earlier attempt was written, but its answer came too late
+                }
                 pause();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
