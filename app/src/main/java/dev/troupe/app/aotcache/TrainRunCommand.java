@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
-@Command(name = "train-run", hidden = true, description = "Runs a node for some seconds; train calls this.")
+@Command(name = "train-run", hidden = true, description = "Runs a node under load; train calls this.")
 public final class TrainRunCommand implements Callable<Integer> {
     private static final int FEW_OBJECTS = 200;
     /** Enough that the JVM optimizes what runs once for each of them. */

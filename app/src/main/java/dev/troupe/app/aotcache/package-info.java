@@ -1,4 +1,4 @@
-/** The training run of the build: a node runs for some seconds, so that the JVM records which classes it needs. */
+/** The training run of the build: nodes run under load, so that the JVM records their classes and profiles. */
 @NullMarked
 package dev.troupe.app.aotcache;
 
