@@ -1,0 +1,64 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class FairExecutorTest {
+    private static final int THREADS = 2;
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    /** With the dispatcher of a node. */
+    private final ActorTestKit actors = ActorTestKit.create(
+            ConfigFactory.parseString("pekko.actor.default-dispatcher.fork-join-executor.parallelism-max = " + THREADS)
+                    .withFallback(ConfigFactory.defaultApplication().withOnlyPath("pekko.actor.default-dispatcher")));
+
+    private volatile boolean over;
+
+    @AfterEach
+    void stop() {
+        over = true;
+        actors.shutdownTestKit();
+    }
+
+    /** Its mailbox is never empty. */
+    private Behavior<String> busy(CountDownLatch started) {
+        return Behaviors.receive((context, message) -> {
+            if (message.equals("first")) {
+                started.countDown();
+                started.await(); // so each has its own thread
+            }
+            if (!over) {
+                context.getSelf().tell("next");
+            }
+            return Behaviors.same();
+        });
+    }
+
+    @Test
+    void busyActorsOnAllThreadsLeaveTimeForOtherWork() throws InterruptedException {
+        CountDownLatch started = new CountDownLatch(THREADS);
+        for (int i = 0; i < THREADS; i++) {
+            actors.spawn(busy(started)).tell("first");
+        }
+        assertThat(started.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(CompletableFuture.supplyAsync(
+                            () -> Thread.currentThread().getName(),
+                            actors.system().executionContext()))
+                    .succeedsWithin(LIMIT)
+                    .asString()
+                    .contains("pekko.actor.default-dispatcher");
+        }
+    }
+}
