@@ -55,7 +55,7 @@ public record Answer(int code, String contentType, Body content, List<String> wa
         return content.bytes();
     }
 
-    Answer withBody(String newContentType, byte[] newBody) {
+    Answer withBody(String newContentType, Body newBody) {
         return new Answer(code, newContentType, newBody, warnings, headers);
     }
 

@@ -8,20 +8,29 @@ import java.util.List;
 public interface Body extends Iterable<byte[]> {
     /** A body that is in memory already. */
     static Body of(byte[] bytes) {
+        return of(List.of(bytes));
+    }
+
+    /** The same, in one or more chunks. */
+    static Body of(List<byte[]> chunks) {
         return new Body() {
             @Override
             public long length() {
-                return bytes.length;
+                long length = 0;
+                for (byte[] chunk : chunks) {
+                    length += chunk.length;
+                }
+                return length;
             }
 
             @Override
             public Iterator<byte[]> iterator() {
-                return List.of(bytes).iterator();
+                return chunks.iterator();
             }
 
             @Override
             public byte[] bytes() {
-                return bytes;
+                return chunks.size() == 1 ? chunks.getFirst() : Body.super.bytes();
             }
         };
     }

@@ -1,14 +1,13 @@
 package dev.troupe.apiserver.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.ProtobufEncoder;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +21,7 @@ enum JsonFormat {
     PROTOBUF;
 
     private static final ProtobufEncoder PROTOBUF_ENCODER = new ProtobufEncoder();
+    private static final ObjectWriter INDENTED = Json.mapper().writerWithDefaultPrettyPrinter();
     private static final String YAML_TYPE = "application/yaml";
     private static final ObjectMapper YAML_MAPPER = new ObjectMapper(new YAMLFactory()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -69,22 +69,15 @@ enum JsonFormat {
         if (this == COMPACT || !plainJson) {
             return answer;
         }
-        try {
-            return switch (this) {
-                case COMPACT -> answer;
-                case PRETTY ->
-                    answer.withBody(
-                            answer.contentType(),
-                            Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(Json.read(answer.body())));
-                case PROTOBUF -> {
-                    byte[] encoded = PROTOBUF_ENCODER.encode(answer.body());
-                    // Types without protobuf encoding, such as the server's version, are sent as JSON.
-                    yield encoded == null ? answer : answer.withBody(ProtobufEncoder.MEDIA_TYPE, encoded);
-                }
-                case YAML -> answer.withBody(YAML_TYPE, YAML_MAPPER.writeValueAsBytes(Json.read(answer.body())));
-            };
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return switch (this) {
+            case COMPACT -> answer;
+            case PRETTY -> answer.withBody(answer.contentType(), Reformatting.of(answer.content(), INDENTED));
+            case PROTOBUF -> {
+                byte[] encoded = PROTOBUF_ENCODER.encode(answer.body());
+                // Types without protobuf encoding, such as the server's version, are sent as JSON.
+                yield encoded == null ? answer : answer.withBody(ProtobufEncoder.MEDIA_TYPE, Body.of(encoded));
+            }
+            case YAML -> answer.withBody(YAML_TYPE, Reformatting.of(answer.content(), YAML_MAPPER.writer()));
+        };
     }
 }
