@@ -92,8 +92,9 @@ public final class ObjectSharding implements ObjectClient {
                 .withStopMessage(ObjectCommand.Stop.INSTANCE);
         return sharding.init(
                 switch (region) {
+                    // With passivation, each new shard would cause a message to all others, and here are thousands.
                     case NODES ->
-                        entity.withSettings(settings)
+                        entity.withSettings(settings.withNoPassivationStrategy())
                                 .withMessageExtractor(new NodeShardAllocation.Extractor())
                                 .withAllocationStrategy(new NodeShardAllocation());
                     case ACTIVE ->
