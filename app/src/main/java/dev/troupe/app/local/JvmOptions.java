@@ -33,6 +33,12 @@ public final class JvmOptions {
      */
     private static final int YOUNG_MEBIBYTES = 16;
 
+    /** It grows with the old generation, because each collection also scans a table of all old objects. */
+    private static final int OLD_PER_YOUNG = 6;
+
+    private static final int HEAP_PER_YOUNG = 16;
+    private static final int MOST_YOUNG_MEBIBYTES = 64;
+
     private static final int FIRST_OLD_MEBIBYTES = 48;
 
     /** With these limits the optimizing compiler needs less than half of its usual time. */
@@ -127,7 +133,10 @@ public final class JvmOptions {
         }
         options.addAll(List.of(
                 "-XX:+UseSerialGC",
-                "-Xmn" + YOUNG_MEBIBYTES + "m",
+                "-XX:NewSize=" + YOUNG_MEBIBYTES + "m",
+                "-XX:MaxNewSize=" + Math.clamp(heapMebibytes / HEAP_PER_YOUNG, YOUNG_MEBIBYTES, MOST_YOUNG_MEBIBYTES)
+                        + "m",
+                "-XX:NewRatio=" + OLD_PER_YOUNG,
                 "-Xms" + (YOUNG_MEBIBYTES + FIRST_OLD_MEBIBYTES) + "m",
                 "-XX:SurvivorRatio=6",
                 // Returns memory after the first full collection, not after the fourth one.

@@ -19,11 +19,11 @@ class JvmOptionsTest {
     @ParameterizedTest
     @CsvSource({
         // a machine with one core and 512 MB, with two cores and 2 or 24 GB; three nodes on eight cores
-        "1, 224, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:TieredStopAtLevel=1",
-        "2, 512, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:MaxInlineLevel=4",
-        "2, 4096, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:MaxInlineLevel=4",
+        "1, 224, -XX:+UseSerialGC -XX:MaxNewSize=16m -Xms64m -XX:TieredStopAtLevel=1",
+        "2, 512, -XX:+UseSerialGC -XX:MaxNewSize=32m -Xms64m -XX:MaxInlineLevel=4",
+        "2, 4096, -XX:+UseSerialGC -XX:NewSize=16m -XX:MaxNewSize=64m -Xms64m -XX:MaxInlineLevel=4",
         // many cores without memory; eight cores and 32 GB; 32 cores
-        "8, 512, -XX:+UseSerialGC -Xmn16m -Xms64m -XX:MaxInlineLevel=4",
+        "8, 512, -XX:+UseSerialGC -XX:MaxNewSize=32m -Xms64m -XX:MaxInlineLevel=4",
         "8, 4096, -XX:+UseG1GC -Xms128m",
         "32, 4096, -XX:+UseG1GC -Xms128m",
     })
