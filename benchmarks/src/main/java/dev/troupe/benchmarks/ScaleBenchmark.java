@@ -1,11 +1,15 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.benchmarks.client.ApiClient;
+import dev.troupe.benchmarks.client.ClusterAccess;
+import dev.troupe.benchmarks.client.Http2Client;
 import dev.troupe.benchmarks.client.Watch;
 import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.cluster.SimulatedNodes;
 import dev.troupe.benchmarks.measure.LiveHeap;
 import dev.troupe.benchmarks.measure.Load;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -18,6 +22,7 @@ import picocli.CommandLine.Mixin;
 final class ScaleBenchmark implements Callable<Integer> {
     private static final int PODS_A_NODE = 20;
     private static final int MAPS_A_POD = 2;
+    private static final int LISTS = 3;
     private static final long TIMEOUT_MILLIS = 3_600_000;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double BYTES_A_KIB = 1024;
@@ -49,9 +54,7 @@ final class ScaleBenchmark implements Callable<Integer> {
                 print(
                         "scale memoryOfAPod.KiB=%.1f liveHeap.MiB=%.0f",
                         (after - before) / BYTES_A_KIB / count, after / BYTES_A_KIB / BYTES_A_KIB);
-                long begin = System.nanoTime();
-                long bytes = client.read(Objects.PODS);
-                print("scale list.s=%.2f list.MiB=%.0f", seconds(begin), bytes / BYTES_A_KIB / BYTES_A_KIB);
+                list(cluster);
                 List<String> pods = IntStream.range(0, count)
                         .mapToObj(i -> Objects.PODS + '/' + prefix + i)
                         .toList();
@@ -71,13 +74,19 @@ final class ScaleBenchmark implements Callable<Integer> {
         }
     }
 
+    /** With the client that has native TLS: the JDK's would take twenty times as long as the server. */
+    private static void list(BenchCluster cluster) throws IOException, InterruptedException {
+        try (Http2Client client = new Http2Client(ClusterAccess.read(cluster.kubeconfig()))) {
+            Load.Result lists = client.run(LISTS, 1, i -> new Http2Client.Call(HttpMethod.GET, Objects.PODS, ""));
+            print(
+                    "scale list.ms=%.0f list.MiB=%.0f",
+                    lists.latencies().percentileMillis(0.5), client.received() / BYTES_A_KIB / BYTES_A_KIB / LISTS);
+        }
+    }
+
     private static String pod(String name) {
         return """
                 {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":%s}""".formatted(name, Objects.simulated("Always"));
-    }
-
-    private static double seconds(long begin) {
-        return (System.nanoTime() - begin) / NANOS_PER_SECOND;
     }
 
     private static void print(String format, Object... values) {

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ public final class Http2Client implements AutoCloseable {
     private final Context loop = vertx.getOrCreateContext();
     private final List<HttpClient> connections;
     private final String token;
+    private final LongAdder received = new LongAdder();
 
     /** A request. The body is an object, a merge patch, or empty. */
     public record Call(HttpMethod method, String path, String body) {}
@@ -80,6 +82,11 @@ public final class Http2Client implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IOException("a request failed: " + e.getCause(), e);
         }
+    }
+
+    /** The bytes of all responses to {@link #run}. */
+    public long received() {
+        return received.sum();
     }
 
     /** Runs on the client's thread. */
@@ -134,7 +141,8 @@ public final class Http2Client implements AutoCloseable {
             } else if (sent < count && !end.isDone()) {
                 int number = sent++;
                 send(number, calls.apply(number))
-                        .compose(HttpClientResponse::end)
+                        .compose(response -> response.handler(chunk -> received.add(chunk.length()))
+                                .end())
                         .onComplete(
                                 read -> {
                                     latencies.add(System.nanoTime() - begin);
