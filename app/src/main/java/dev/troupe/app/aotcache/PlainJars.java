@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 
 /**
- * Removes the seals and signatures of jars, which do not work with the JVM's cache.
+ * Removes from jars what does not work with the JVM's cache: seals, signatures, and parts of Scala's classes
+ * ({@link PlainClass}).
  *
  * <p>The cache contains the paths of its jars: after they have moved (from a build into a package, or with a copied
  * checkout), a class from a sealed jar would keep the JVM from starting. Classes from signed jars are not cached. The
@@ -29,9 +31,30 @@ final class PlainJars {
                     if (Files.exists(manifest)) {
                         simplify(manifest);
                     }
+                    if (isScala(jar)) {
+                        simplifyClasses(files);
+                    }
                 }
             }
         }
+    }
+
+    /** Libraries for Scala have its version in their names. */
+    private static boolean isScala(Path jar) {
+        String name = jar.getFileName().toString();
+        return name.startsWith("scala-library-") || name.startsWith("pekko-") && !name.startsWith("pekko-protobuf");
+    }
+
+    private static void simplifyClasses(FileSystem jar) throws IOException {
+        try (Stream<Path> files = Files.walk(jar.getPath("/"))) {
+            for (Path file : files.filter(PlainJars::isClass).toList()) {
+                Files.write(file, PlainClass.of(Files.readAllBytes(file)));
+            }
+        }
+    }
+
+    private static boolean isClass(Path file) {
+        return file.toString().endsWith(".class") && !file.endsWith("module-info.class");
     }
 
     private static void simplify(Path file) throws IOException {
