@@ -28,6 +28,7 @@ import dev.troupe.app.cli.TokenCommand;
 import dev.troupe.app.cli.UpCommand;
 import dev.troupe.app.cli.UpgradeCommand;
 import dev.troupe.app.cli.UserCommand;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
@@ -83,7 +84,9 @@ public final class Main implements Runnable {
             // Before anything logs: commands print messages for users; log messages are for a node's log.
             System.setProperty("troupe.log-level", "WARN");
         }
-        int exitCode = commandLine(needed(arguments)).execute(arguments);
+        int exitCode = arguments.length == 2 && arguments[0].equals("node-run") && !arguments[1].startsWith("-")
+                ? NodeRunCommand.run(Path.of(arguments[1])) // the parser would take a tenth of a second
+                : commandLine(needed(arguments)).execute(arguments);
         if (exitCode != NodeRunCommand.KEEPS_RUNNING) {
             System.exit(exitCode);
         }

@@ -25,6 +25,11 @@ public final class NodeRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return run(file);
+    }
+
+    /** Starts the node with this configuration; returns {@link #KEEPS_RUNNING}, or ends the JVM. */
+    public static int run(Path file) {
         Config config = NodeFile.settings(file);
         try {
             NodeLogEncoder.configure(config);

@@ -47,14 +47,17 @@ public final class ClusterFormation {
     private final ActorSystem<?> system;
     private final String node;
     private final Cluster cluster;
+    private final Address self;
     private final MemberDirectory rendezvous;
     private final ClusterFoundingLock membership;
     private final CompletableFuture<Void> up = new CompletableFuture<>();
+    private boolean admits;
 
     private ClusterFormation(ActorSystem<?> system, String node, Persistence persistence) {
         this.system = system;
         this.node = node;
         this.cluster = Cluster.get(system);
+        this.self = cluster.selfMember().address();
         this.rendezvous = persistence.memberDirectory();
         this.membership = persistence.membership(this::beginAnew);
         org.apache.pekko.cluster.Cluster.get(system).registerOnMemberUp(() -> up.complete(null));
@@ -63,37 +66,49 @@ public final class ClusterFormation {
     /**
      * Blocks until this node is a member. When it leaves, it removes its address from the database.
      *
-     * @return removes the address at once, for a node that ends without leaving
      * @throws IllegalStateException if neither joining nor founding works within a minute: then a member exists but
      *     does not answer
      */
-    public static Runnable join(ActorSystem<?> system, String node, Persistence persistence)
+    public static ClusterFormation join(ActorSystem<?> system, String node, Persistence persistence)
             throws SQLException, InterruptedException {
-        return new ClusterFormation(system, node, persistence).run();
+        ClusterFormation formation = new ClusterFormation(system, node, persistence);
+        formation.run();
+        if (persistence.feed().head() > 0) {
+            formation.admitOthers();
+        }
+        return formation;
     }
 
-    private Runnable run() throws SQLException, InterruptedException {
-        Address self = cluster.selfMember().address();
+    /**
+     * Lets other nodes find this one. The founder of an empty cluster calls it after it has written the default objects: with
+     * other members, whose JVMs are still slow, that would take several times as long.
+     */
+    public void admitOthers() throws SQLException {
+        if (!admits) {
+            rendezvous.joined(self.toString(), membership.epoch());
+            admits = true;
+        }
+    }
+
+    private void run() throws SQLException, InterruptedException {
         rendezvous.register(node, self.toString());
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!attempt(self)) {
+        while (!attempt()) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("cannot join the cluster: the database lists live members, but"
                         + " none of them accepts this node; see their logs");
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        rendezvous.joined(self.toString(), membership.epoch());
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseClusterExitingDone(), "troupe-rendezvous", () -> {
-                    leave(self);
+                    leave();
                     return CompletableFuture.completedFuture(Done.getInstance());
                 });
-        return () -> leave(self);
     }
 
     /** Whether this node is a member now. */
-    private boolean attempt(Address self) throws SQLException, InterruptedException {
+    private boolean attempt() throws SQLException, InterruptedException {
         long founding = membership.lastFounding();
         // Members of the previous cluster may not know yet that a new one has been founded; a node that joined them
         // would soon be alone.
@@ -105,7 +120,7 @@ public final class ClusterFormation {
         if (!members.isEmpty()) {
             cluster.manager().tell(new JoinSeedNodes(members));
             if (isMemberWithin(ONE_TRY)) {
-                membership.hold(epochJoined(self, founding));
+                membership.hold(epochJoined(founding));
                 LOG.info("joined the cluster of {}", members);
                 return true;
             }
@@ -125,7 +140,7 @@ public final class ClusterFormation {
      *
      * @param before the last founding before this node asked to join
      */
-    private long epochJoined(Address self, long before) throws SQLException {
+    private long epochJoined(long before) throws SQLException {
         long end = System.nanoTime() + ONE_TRY.toNanos();
         while (true) {
             long last = membership.lastFounding();
@@ -184,7 +199,8 @@ public final class ClusterFormation {
         }
     }
 
-    private void leave(Address self) {
+    /** Removes this node's address from the database at once, for a node that ends without leaving. */
+    public void leave() {
         try {
             rendezvous.left(self.toString());
             membership.close();

@@ -130,13 +130,21 @@ public final class LocalCluster {
         }
         cluster.write(directory.state());
         LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
-        underlay.create();
-        if (!cluster.isolated()) {
-            new LocalNat(cluster, underlay).create().forEach(say);
-        }
+        together(List.of(
+                () -> connect(cluster, underlay),
+                () -> writeCredentials(cluster),
+                () -> cluster.databaseHost()
+                        .ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).prepare())));
         cluster.nodes().forEach(configure(cluster, underlay).andThen(start(cluster, underlay)));
         for (NodeState node : cluster.nodes()) {
             new NodeStart(directory, new NodeProcess(directory, cluster, node, underlay), node, say).await();
+        }
+    }
+
+    private void connect(ClusterState cluster, LocalNetworkBridge underlay) {
+        underlay.create();
+        if (!cluster.isolated()) {
+            new LocalNat(cluster, underlay).create().forEach(say);
         }
     }
 
@@ -276,11 +284,17 @@ public final class LocalCluster {
         underlay.remove();
     }
 
-    /** For all nodes at once, even with few processors: the work waits for other processes. */
     private static void together(ClusterState cluster, Consumer<NodeState> act) {
+        together(cluster.nodes().stream()
+                .<Runnable>map(node -> () -> act.accept(node))
+                .toList());
+    }
+
+    /** All at once, even with few processors: the work waits for other processes. */
+    private static void together(List<Runnable> steps) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            CompletableFuture.allOf(cluster.nodes().stream()
-                            .map(node -> CompletableFuture.runAsync(() -> act.accept(node), threads))
+            CompletableFuture.allOf(steps.stream()
+                            .map(step -> CompletableFuture.runAsync(step, threads))
                             .toArray(CompletableFuture[]::new))
                     .join();
         } catch (CompletionException e) {

@@ -2,6 +2,7 @@ package dev.troupe.app.local;
 
 import dev.troupe.api.Failures;
 import dev.troupe.app.local.ClusterState.NodeState;
+import dev.troupe.persistence.database.DataDirectory;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.database.EmbeddedSettings;
@@ -97,8 +98,18 @@ public final class LocalDatabase {
         return directory.node(host.name()).resolve("server.key");
     }
 
-    private DatabaseAddress run() {
-        EmbeddedSettings settings = new EmbeddedSettings(
+    /** Creates its files unless they exist. */
+    void prepare() {
+        directory.createNode(host.name());
+        try {
+            DataDirectory.prepare(settings());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start the database: " + Failures.text(e), e);
+        }
+    }
+
+    private EmbeddedSettings settings() {
+        return new EmbeddedSettings(
                 data(),
                 Path.of("/var/lib/troupe/postgresql"),
                 SYSTEM_USER,
@@ -106,6 +117,9 @@ public final class LocalDatabase {
                 SHARED_BUFFERS_MIB,
                 cluster.nodes().size() * CONNECTIONS_A_NODE + SPARE_CONNECTIONS,
                 START_TIMEOUT);
+    }
+
+    private DatabaseAddress run() {
         RemoteAccess exposure = new RemoteAccess(
                 host.address(),
                 PORT,
@@ -115,7 +129,7 @@ public final class LocalDatabase {
                 directory.pki().resolve("ca.crt"),
                 underlay.namespaceFile(host));
         try {
-            return EmbeddedPostgres.startExposed(settings, exposure).address();
+            return EmbeddedPostgres.startExposed(settings(), exposure).address();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the database: " + Failures.text(e), e);
         }

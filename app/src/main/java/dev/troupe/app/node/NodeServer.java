@@ -17,6 +17,8 @@ import dev.troupe.apiserver.security.Tokens;
 import dev.troupe.app.cluster.ApiVirtualIp;
 import dev.troupe.app.cluster.ClusterFormation;
 import dev.troupe.persistence.Persistence;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.DataDirectory;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -36,17 +38,19 @@ import dev.troupe.resource.quota.QuotaClient;
 import dev.troupe.serviceaccount.ServiceAccountTokens;
 import dev.troupe.serviceaccount.TokenRequests;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -122,7 +126,6 @@ public final class NodeServer {
     }
 
     private static NodeServer start(Config config, Consumer<ActorSystem<?>> created) throws Exception {
-        Instant begin = Instant.now();
         InstantSource clock = InstantSource.system();
         Tokens users = users(config, clock);
         NodeConfig node = NodeFolders.close(config);
@@ -149,11 +152,12 @@ public final class NodeServer {
         HookTable hooks = AdmissionChain.hooks(objects, feed, kinds, control.authorizer());
         context.complete(access.context(admitted(config, kinds, objects, feed, hooks, clock), events));
         ControlCertificates.Shown own = StartStep.await(opening); // others would refuse an expired certificate
-        Runnable leave = ClusterFormation.join(system, node.name(), persistence);
+        ClusterFormation member = ClusterFormation.join(system, node.name(), persistence);
         NodeLeaseService leases = NodeLeaseSetup.start(system, config, node.name(), lease, context.join());
         ClusterSingletons services =
                 ClusterSingletons.start(system, config, entities, context.join(), kinds, quotas, control, own.pki());
         createDefaults(objects, feed, ranges, joining, access, clock);
+        member.admitOthers();
         NodeRuntime worker = StartStep.await(starting);
         KubeletServer endpoint = endpoint(node, own, worker, feed, clock);
         NodeAgentHandle agent = startAgent(system, worker, access, node, context.join(), lease);
@@ -175,10 +179,10 @@ public final class NodeServer {
                 control.cipher(),
                 clock);
         ApiServer api = serve(system, settings(config, node), ports, metrics);
-        stopWith(system, () -> stopped(api, endpoint), node.downFile(), leave);
+        stopWith(system, () -> stopped(api, endpoint), node.downFile(), member::leave);
         certificates.keep(system, feed);
         ApiVirtualIp.start(system, shared, node.address(), lease, () -> api.drain(shared));
-        report(node, begin, feed, agent);
+        report(node, feed, agent);
         return new NodeServer(system, api.port());
     }
 
@@ -221,10 +225,22 @@ public final class NodeServer {
         return api;
     }
 
-    private static ActorSystem<Void> actorSystem(Config config, Consumer<ActorSystem<?>> created) {
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "troupe", config);
-        created.accept(system);
-        return system;
+    /** Meanwhile creates the files of a new embedded database, which a failed start must not leave incomplete. */
+    private static ActorSystem<Void> actorSystem(Config config, Consumer<ActorSystem<?>> created)
+            throws InterruptedException, TimeoutException {
+        PersistenceSettings database = PersistenceSettings.from(config);
+        try (ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<Void> files = beside.submit(() -> {
+                if (database.isEmbedded()) {
+                    DataDirectory.prepare(database.embedded());
+                }
+                return null;
+            });
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "troupe", config);
+            created.accept(system);
+            StartStep.finish(files);
+            return system;
+        }
     }
 
     private static Persistence persistence(ActorSystem<?> system) {
@@ -290,8 +306,11 @@ public final class NodeServer {
                         .toCompletableFuture());
     }
 
-    private static void report(NodeConfig node, Instant begin, ChangeFeed feed, NodeAgentHandle agent) {
-        LOG.info("{} serves after {} ms", node.name(), begin.until(Instant.now(), ChronoUnit.MILLIS));
+    private static void report(NodeConfig node, ChangeFeed feed, NodeAgentHandle agent) {
+        LOG.info(
+                "{} serves after {} ms",
+                node.name(),
+                ManagementFactory.getRuntimeMXBean().getUptime());
         ReadyFile.writeWhenReady(node, feed, agent);
     }
 

@@ -29,6 +29,11 @@ final class StartStep {
         return get(part, LIMIT);
     }
 
+    /** Waits for a step that another thread runs. */
+    static void finish(Future<?> step) throws InterruptedException, TimeoutException {
+        get(step, HANGS);
+    }
+
     /**
      * Runs a step that may block.
      *

@@ -10,11 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class EmbeddedPostgres implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgres.class);
-    private static final String ROLE = "troupe";
-    private static final int PASSWORD_BYTES = 24;
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
     private static final long MAX_LOG_BYTES = 4 << 20;
     private static final long READY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -53,13 +47,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
         this.exposure = exposure;
         this.user = new SystemUser(settings.systemUser());
         this.home = PostgresBinaries.unpack(settings.binaries());
-        this.data = settings.directory().resolve("data");
-        Files.createDirectories(settings.directory());
-        user.passThrough(settings.directory());
-        this.password = passwordIn(settings.directory().resolve("password"));
-        if (!Files.exists(data.resolve("PG_VERSION"))) {
-            initialise();
-        }
+        this.data = DataDirectory.data(settings.directory());
+        DataDirectory.prepare(settings, user, home);
+        this.password = DataDirectory.password(settings.directory());
         if (exposure != null) {
             expose(exposure);
         }
@@ -92,21 +82,22 @@ public final class EmbeddedPostgres implements AutoCloseable {
      */
     public DatabaseAddress address() {
         if (exposure != null) {
-            return new DatabaseAddress(exposure.jdbcUrl(), ROLE, password);
+            return new DatabaseAddress(exposure.jdbcUrl(), DataDirectory.ROLE, password);
         }
         return local(server, password);
     }
 
     /** The address of the server that runs in a directory, without starting or changing anything. */
     public static Optional<DatabaseAddress> running(Path directory) throws IOException {
-        Optional<PostmasterFile> running = PostmasterFile.read(directory.resolve("data"));
+        Optional<PostmasterFile> running = PostmasterFile.read(DataDirectory.data(directory));
         return running.isEmpty()
                 ? Optional.empty()
-                : Optional.of(local(running.get(), passwordIn(directory.resolve("password"))));
+                : Optional.of(local(running.get(), DataDirectory.password(directory)));
     }
 
     private static DatabaseAddress local(PostmasterFile server, String password) {
-        return new DatabaseAddress("jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres", ROLE, password);
+        return new DatabaseAddress(
+                "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres", DataDirectory.ROLE, password);
     }
 
     /** The process id of the server's main process. */
@@ -132,7 +123,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
      * nothing if there is none.
      */
     public static void stopRunning(Path directory) throws IOException {
-        Optional<PostmasterFile> running = PostmasterFile.read(directory.resolve("data"));
+        Optional<PostmasterFile> running = PostmasterFile.read(DataDirectory.data(directory));
         if (running.isEmpty()) {
             return;
         }
@@ -144,7 +135,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     /** As {@link #stopRunning}, with SIGKILL: the next start recovers from the write-ahead log. */
     public static void killRunning(Path directory) throws IOException {
-        Optional<PostmasterFile> running = PostmasterFile.read(directory.resolve("data"));
+        Optional<PostmasterFile> running = PostmasterFile.read(DataDirectory.data(directory));
         if (running.isPresent()) {
             running.get().process().destroyForcibly();
             awaitEnd(running.get().process());
@@ -162,35 +153,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
     public void close() {
         supervised = false;
         supervisor.interrupt();
-    }
-
-    private void initialise() throws IOException {
-        Files.createDirectories(data);
-        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
-        user.own(data);
-        Path passwordFile = Files.createTempFile("troupe", ".password");
-        try {
-            Files.writeString(passwordFile, password);
-            user.own(passwordFile);
-            user.run(List.of(
-                    program("initdb"),
-                    "--pgdata=" + data,
-                    "--username=" + ROLE,
-                    "--pwfile=" + passwordFile,
-                    "--auth=scram-sha-256",
-                    // Iterations slow down the guessing of weak passwords, and each connection. This one is random.
-                    "--set=scram_iterations=1",
-                    "--encoding=UTF8",
-                    "--locale=C",
-                    "--no-instructions"));
-        } catch (IOException e) {
-            throw new IOException(
-                    "cannot create the embedded database in " + data + " as user " + settings.systemUser()
-                            + " (every parent folder must be accessible to that user): " + Failures.text(e),
-                    e);
-        } finally {
-            Files.delete(passwordFile);
-        }
     }
 
     /** Configures the server's certificate and the permitted clients. */
@@ -318,19 +280,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
         List<String> lines = Files.readAllLines(log);
         return String.join("; ", lines.subList(Math.max(0, lines.size() - 5), lines.size()));
-    }
-
-    private static String passwordIn(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            byte[] random = new byte[PASSWORD_BYTES];
-            new SecureRandom().nextBytes(random);
-            Path fresh = file.resolveSibling("password.new");
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(fresh, HexFormat.of().formatHex(random), StandardOpenOption.WRITE);
-            Files.move(fresh, file);
-        }
-        return Files.readString(file).strip();
     }
 
     /** The server exited before it was ready. */

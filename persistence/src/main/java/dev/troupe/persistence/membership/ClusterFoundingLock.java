@@ -66,6 +66,11 @@ public final class ClusterFoundingLock implements AutoCloseable {
      * itself.
      */
     public boolean tryFound(String node) throws SQLException {
+        try (Connection pooled = database.pooled()) { // callers try often, and a new connection is expensive
+            if (!answer(pooled, "SELECT pg_try_advisory_xact_lock(?)")) {
+                return false;
+            }
+        }
         Connection connection = database.lasting();
         try {
             if (answer(connection, "SELECT pg_try_advisory_lock(?)")) {
