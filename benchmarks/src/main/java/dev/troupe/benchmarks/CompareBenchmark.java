@@ -1,7 +1,9 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.benchmarks.cluster.BenchCluster;
+import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.benchmarks.measure.PairedMeasurement;
+import dev.troupe.benchmarks.measure.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +18,7 @@ import picocli.CommandLine.Option;
         description = "Requests, watches, lists and scheduling on Troupe and on another cluster, as ratios.")
 final class CompareBenchmark implements Callable<Integer> {
     private static final int SCHEDULING_ROUNDS = 3;
+    private static final double KIB_PER_MIB = 1024;
 
     @Mixin
     private BenchmarkOptions target = new BenchmarkOptions();
@@ -41,6 +44,15 @@ final class CompareBenchmark implements Callable<Integer> {
                     + " six of them to both clusters, and removes them afterwards.")
     private int pods;
 
+    @Option(
+            names = "--processes",
+            paramLabel = "PID",
+            split = ",",
+            description =
+                    "The other cluster's control plane and database, if they run on this machine. Also compares their"
+                            + " resident memory after the loads.")
+    private List<Long> processes = List.of();
+
     private interface Round {
         void run(ComparedCluster cluster) throws IOException, InterruptedException;
     }
@@ -60,9 +72,19 @@ final class CompareBenchmark implements Callable<Integer> {
                 if (pods > 0) {
                     compare("compare pods=" + pods, SCHEDULING_ROUNDS, ours, other, each -> each.schedule(pods));
                 }
+                if (!processes.isEmpty()) {
+                    compareMemory(cluster.processes());
+                }
             }
         }
         return 0;
+    }
+
+    /** As {@link MemoryBenchmark} counts it: RSS, except for PostgreSQL. */
+    private void compareMemory(NodeProcesses node) {
+        double ours = (node.residentKib(Part.JVM) + node.proportionalKib(Part.DATABASE)) / KIB_PER_MIB;
+        double others = NodeProcesses.residentKib(processes) / KIB_PER_MIB;
+        System.out.println("compare " + new PairedMeasurement(List.of(ours), List.of(others)).line("resident.MiB"));
     }
 
     /** The client's JVM is slow at first. It gets a third cluster, so that the first round finds the others cold. */

@@ -83,12 +83,17 @@ public record NodeProcesses(Map<Long, Part> parts) {
 
     /** Memory of a part in KiB; shared memory is divided among its processes (PSS). */
     public long proportionalKib(Part part) {
-        return sum(part, "Pss");
+        return sum(pids(part), "Pss");
     }
 
     /** Memory of a part in KiB; shared memory is counted for each process (RSS). */
     public long residentKib(Part part) {
-        return sum(part, "Rss");
+        return residentKib(pids(part));
+    }
+
+    /** The same for any processes. */
+    public static long residentKib(List<Long> pids) {
+        return sum(pids, "Rss");
     }
 
     /** The process id of the node's JVM. */
@@ -103,9 +108,9 @@ public record NodeProcesses(Map<Long, Part> parts) {
                 .toList();
     }
 
-    private long sum(Part part, String kind) {
+    private static long sum(List<Long> pids, String kind) {
         long kib = 0;
-        for (long pid : pids(part)) {
+        for (long pid : pids) {
             try {
                 String text = Files.readString(PROC.resolve(Long.toString(pid)).resolve("smaps_rollup"));
                 Matcher matcher = MEMORY.matcher(text);
