@@ -20,12 +20,12 @@ import org.apache.pekko.dispatch.ThreadPoolConfig;
  * read all pods, for example, would stop all requests.
  */
 public final class FairExecutor extends ExecutorServiceConfigurator {
-    /** One of so many tasks leaves its thread. Each would cost a little time, because another thread may take it. */
+    /** With one of so many own tasks, a thread also queues one from outside. */
     private static final int OWN_TASKS = 8;
 
     private final int threads;
 
-    /** Called by Pekko, with the settings of a dispatcher; uses the parallelism of its {@code fork-join-executor}. */
+    /** Called by Pekko, with the settings of a dispatcher; uses only the parallelism of its {@code fork-join-executor}. */
     public FairExecutor(Config dispatcher, DispatcherPrerequisites prerequisites) {
         super(dispatcher, prerequisites);
         Config pool = dispatcher.getConfig("fork-join-executor");
@@ -46,14 +46,16 @@ public final class FairExecutor extends ExecutorServiceConfigurator {
 
         @Override
         public void execute(Runnable work) {
-            ForkJoinTask<?> task = work instanceof ForkJoinTask<?> mailbox
-                    ? mailbox
-                    : new ForkJoinExecutorConfigurator.PekkoForkJoinTask(work);
-            if (ThreadLocalRandom.current().nextInt(OWN_TASKS) == 0) {
-                var _ = externalSubmit(task);
-            } else {
-                execute(task);
+            if (ForkJoinTask.getPool() == this && ThreadLocalRandom.current().nextInt(OWN_TASKS) == 0) {
+                ForkJoinTask<?> waiting = pollSubmission();
+                if (waiting != null) {
+                    execute(waiting);
+                }
             }
+            execute(
+                    work instanceof ForkJoinTask<?> mailbox
+                            ? mailbox
+                            : new ForkJoinExecutorConfigurator.PekkoForkJoinTask(work));
         }
     }
 }

@@ -52,13 +52,15 @@ class FairExecutorTest {
         }
         assertThat(started.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
+        // The pool has several queues for other threads, and each of these always uses the same one.
         for (int i = 0; i < 100; i++) {
-            assertThat(CompletableFuture.supplyAsync(
-                            () -> Thread.currentThread().getName(),
-                            actors.system().executionContext()))
-                    .succeedsWithin(LIMIT)
-                    .asString()
-                    .contains("pekko.actor.default-dispatcher");
+            CompletableFuture<String> ranOn = new CompletableFuture<>();
+            Thread.ofPlatform()
+                    .start(() -> actors.system()
+                            .executionContext()
+                            .execute(() -> ranOn.complete(Thread.currentThread().getName())));
+
+            assertThat(ranOn).succeedsWithin(LIMIT).asString().contains("pekko.actor.default-dispatcher");
         }
     }
 }
