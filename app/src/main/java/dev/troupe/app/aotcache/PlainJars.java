@@ -8,6 +8,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ final class PlainJars {
         }
     }
 
-    /** Libraries for Scala have its version in their names. */
+    /** Pekko's copy of protobuf is written in Java. */
     private static boolean isScala(Path jar) {
         String name = jar.getFileName().toString();
         return name.startsWith("scala-library-") || name.startsWith("pekko-") && !name.startsWith("pekko-protobuf");
@@ -48,7 +49,11 @@ final class PlainJars {
     private static void simplifyClasses(FileSystem jar) throws IOException {
         try (Stream<Path> files = Files.walk(jar.getPath("/"))) {
             for (Path file : files.filter(PlainJars::isClass).toList()) {
-                Files.write(file, PlainClass.of(Files.readAllBytes(file)));
+                byte[] before = Files.readAllBytes(file);
+                byte[] plain = PlainClass.of(before);
+                if (!Arrays.equals(before, plain)) { // the cache is valid only for jars with the same time of change
+                    Files.write(file, plain);
+                }
             }
         }
     }

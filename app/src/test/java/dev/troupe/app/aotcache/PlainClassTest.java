@@ -86,6 +86,7 @@ class PlainClassTest {
                 byte[] original = jar.getInputStream(entry).readAllBytes();
                 byte[] file = PlainClass.of(original);
                 assertThat(format.verify(file)).as(entry.getName()).hasSameSizeAs(format.verify(original));
+                assertThat(PlainClass.of(file)).as(entry.getName()).isEqualTo(file);
                 before += original.length;
                 after += file.length;
             }
