@@ -28,6 +28,7 @@ import dev.troupe.app.cli.TokenCommand;
 import dev.troupe.app.cli.UpCommand;
 import dev.troupe.app.cli.UpgradeCommand;
 import dev.troupe.app.cli.UserCommand;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -85,11 +86,29 @@ public final class Main implements Runnable {
             System.setProperty("troupe.log-level", "WARN");
         }
         int exitCode = arguments.length == 2 && arguments[0].equals("node-run") && !arguments[1].startsWith("-")
-                ? NodeRunCommand.run(Path.of(arguments[1])) // the parser would take a tenth of a second
+                ? runNode(arguments[1])
                 : commandLine(needed(arguments)).execute(arguments);
         if (exitCode != NodeRunCommand.KEEPS_RUNNING) {
             System.exit(exitCode);
         }
+    }
+
+    /** Without the parser of command lines, which would take a tenth of a second. */
+    private static int runNode(String file) {
+        try {
+            return NodeRunCommand.run(Path.of(file));
+        } catch (RuntimeException failure) {
+            return failed(failure, new PrintWriter(System.err, true, System.err.charset()));
+        }
+    }
+
+    /** Prints one line; returns the exit code. */
+    private static int failed(Exception failure, PrintWriter errors) {
+        errors.println("troupe: " + Failures.text(failure));
+        if (System.getenv("TROUPE_TRACE") != null) {
+            failure.printStackTrace(errors);
+        }
+        return 1;
     }
 
     /** Only the command that the arguments name, because reading the options of all would delay each start. */
@@ -108,7 +127,6 @@ public final class Main implements Runnable {
         return commandLine(COMMANDS);
     }
 
-    /** A failure prints one line, and the exit code is 1. */
     private static CommandLine commandLine(List<Class<?>> subcommands) {
         CommandLine commands = new CommandLine(new Main());
         subcommands.forEach(commands::addSubcommand);
@@ -118,13 +136,7 @@ public final class Main implements Runnable {
             kubectl.setStopAtPositional(true); // all arguments from the first one on are kubectl's
         }
         return commands.setUnmatchedOptionsArePositionalParams(false)
-                .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    command.getErr().println("troupe: " + Failures.text(failure));
-                    if (System.getenv("TROUPE_TRACE") != null) {
-                        failure.printStackTrace(command.getErr());
-                    }
-                    return 1;
-                });
+                .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
     }
 
     /** Adds the option --help to every command. */

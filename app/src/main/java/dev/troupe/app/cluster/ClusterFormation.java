@@ -67,7 +67,7 @@ public final class ClusterFormation {
      * Blocks until this node is a member. When it leaves, it removes its address from the database.
      *
      * @throws IllegalStateException if neither joining nor founding works within a minute: then a member exists but
-     *     does not answer
+     *     does not answer, or does not admit others yet
      */
     public static ClusterFormation join(ActorSystem<?> system, String node, Persistence persistence)
             throws SQLException, InterruptedException {
@@ -95,8 +95,8 @@ public final class ClusterFormation {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!attempt()) {
             if (System.nanoTime() > end) {
-                throw new IllegalStateException("cannot join the cluster: the database lists live members, but"
-                        + " none of them accepts this node; see their logs");
+                throw new IllegalStateException("cannot join the cluster: other nodes hold its lock in the database,"
+                        + " but none of them accepts this node; see their logs");
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

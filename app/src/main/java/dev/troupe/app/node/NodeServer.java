@@ -229,18 +229,20 @@ public final class NodeServer {
     private static ActorSystem<Void> actorSystem(Config config, Consumer<ActorSystem<?>> created)
             throws InterruptedException, TimeoutException {
         PersistenceSettings database = PersistenceSettings.from(config);
+        ActorSystem<Void> system;
+        Future<Void> files;
         try (ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Void> files = beside.submit(() -> {
+            files = beside.submit(() -> {
                 if (database.isEmbedded()) {
                     DataDirectory.prepare(database.embedded());
                 }
                 return null;
             });
-            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "troupe", config);
+            system = ActorSystem.create(Behaviors.empty(), "troupe", config);
             created.accept(system);
-            StartStep.finish(files);
-            return system;
         }
+        StartStep.await(files);
+        return system;
     }
 
     private static Persistence persistence(ActorSystem<?> system) {

@@ -25,13 +25,8 @@ final class StartStep {
     private StartStep() {}
 
     /** Waits for a part that starts in other threads. */
-    static <T> T await(CompletableFuture<T> part) throws InterruptedException, TimeoutException {
+    static <T> T await(Future<T> part) throws InterruptedException, TimeoutException {
         return get(part, LIMIT);
-    }
-
-    /** Waits for a step that another thread runs. */
-    static void finish(Future<?> step) throws InterruptedException, TimeoutException {
-        get(step, HANGS);
     }
 
     /**
