@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.jar.JarFile;
 import org.slf4j.Logger;
@@ -19,10 +18,6 @@ final class TrainingClasses {
     private static final Logger LOG = LoggerFactory.getLogger(TrainingClasses.class);
     private static final String SUFFIX = ".class";
 
-    /** Each of them loads more than a hundred other classes. */
-    private static final List<String> LARGE_INITIALIZERS =
-            List.of("dev.troupe.node.adapter.cri.Cri", "org.xbill.DNS.Type");
-
     private TrainingClasses() {}
 
     /**
@@ -31,7 +26,6 @@ final class TrainingClasses {
      */
     static void load(Path libraries, Path directory) throws IOException {
         askRuntime(directory.resolve("absent.sock"));
-        LARGE_INITIALIZERS.forEach(name -> load(name, true));
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "*.jar")) {
             for (Path jar : jars) {
                 loadOwn(jar);
@@ -53,15 +47,14 @@ final class TrainingClasses {
             file.stream()
                     .map(entry -> entry.getName())
                     .filter(name -> name.startsWith("dev/troupe/") && name.endsWith(SUFFIX))
-                    .map(path ->
-                            path.substring(0, path.length() - SUFFIX.length()).replace('/', '.'))
-                    .forEach(name -> load(name, false));
+                    .forEach(TrainingClasses::load);
         }
     }
 
-    private static void load(String name, boolean initialize) {
+    private static void load(String file) {
+        String name = file.substring(0, file.length() - SUFFIX.length()).replace('/', '.');
         try {
-            Class.forName(name, initialize, TrainingClasses.class.getClassLoader());
+            Class.forName(name, false, TrainingClasses.class.getClassLoader());
         } catch (ClassNotFoundException | LinkageError notNeeded) {
             LOG.debug("{} is not loaded: {}", name, notNeeded.toString());
         }
