@@ -178,10 +178,14 @@ class ITPodLifecycle {
                   containers:
                   - name: main
                     image: busybox:1.37
-                    command: ["sh", "-c", "exec tail -c 128m /dev/zero"]
+                    command: ["sh", "-c", "mkfifo /go; echo waiting; read line < /go; exec tail -c 128m /dev/zero"]
                     resources:
                       limits: {memory: 32Mi}
                 """);
+        // containerd can miss a kill in the first moments of a container.
+        workspace.awaitPhase("greedy", "Running");
+        workspace.awaitLogs("waiting\n", "greedy");
+        workspace.shellToTheEnd("greedy", "echo > /go");
         workspace.awaitPhase("greedy", "Failed");
         JsonNode end = workspace.container("greedy", "main").at("/state/terminated");
         assertThat(end.path("reason").asText()).isEqualTo("OOMKilled");
