@@ -59,6 +59,7 @@ final class CompareBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        processes.forEach(CompareBenchmark::requireProcess);
         int count = target.count(3000);
         int callers = target.callers(32);
         try (ComparedCluster other = new ComparedCluster(peer, callers)) {
@@ -78,6 +79,13 @@ final class CompareBenchmark implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** The memory of a missing one would count as nothing. */
+    private static void requireProcess(long pid) {
+        if (ProcessHandle.of(pid).isEmpty()) {
+            throw new IllegalArgumentException("--processes: this machine has no process " + pid);
+        }
     }
 
     /** As {@link MemoryBenchmark} counts it: RSS, except for PostgreSQL. */

@@ -24,8 +24,11 @@ final class TrainingClasses {
      * @param libraries the folder with the jars
      * @param directory an existing folder
      */
-    static void load(Path libraries, Path directory) throws IOException {
+    static void load(Path libraries, Path directory) throws IOException, ClassNotFoundException {
         askRuntime(directory.resolve("absent.sock"));
+        // The initializer of each loads more than a hundred other classes.
+        Class.forName("dev.troupe.node.adapter.cri.Cri");
+        Class.forName("org.xbill.DNS.Type");
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "*.jar")) {
             for (Path jar : jars) {
                 loadOwn(jar);

@@ -51,7 +51,6 @@ public final class ClusterFormation {
     private final MemberDirectory rendezvous;
     private final ClusterFoundingLock membership;
     private final CompletableFuture<Void> up = new CompletableFuture<>();
-    private boolean admits;
 
     private ClusterFormation(ActorSystem<?> system, String node, Persistence persistence) {
         this.system = system;
@@ -81,13 +80,10 @@ public final class ClusterFormation {
 
     /**
      * Lets other nodes find this one. The founder of an empty cluster calls it after it has written the default objects: with
-     * other members, whose JVMs are still slow, that would take several times as long.
+     * other members, whose JVMs are still slow, that would take several times as long. A second call changes nothing.
      */
     public void admitOthers() throws SQLException {
-        if (!admits) {
-            rendezvous.joined(self.toString(), membership.epoch());
-            admits = true;
-        }
+        rendezvous.joined(self.toString(), membership.epoch());
     }
 
     private void run() throws SQLException, InterruptedException {

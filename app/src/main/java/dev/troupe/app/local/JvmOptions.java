@@ -33,10 +33,12 @@ public final class JvmOptions {
      */
     private static final int YOUNG_MEBIBYTES = 16;
 
-    /** It grows with the old generation, because each collection also scans a table of all old objects. */
+    /** The young generation grows with the old one, because each collection also scans a table of all old objects. */
     private static final int OLD_PER_YOUNG = 6;
 
+    /** It grows to this part of the largest heap at most. */
     private static final int HEAP_PER_YOUNG = 16;
+
     private static final int MOST_YOUNG_MEBIBYTES = 64;
 
     private static final int FIRST_OLD_MEBIBYTES = 48;

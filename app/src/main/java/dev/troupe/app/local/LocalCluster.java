@@ -130,6 +130,7 @@ public final class LocalCluster {
         }
         cluster.write(directory.state());
         LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        // The slow steps of a new cluster. The configuration then finds its certificates and its database's files.
         together(List.of(
                 () -> connect(cluster, underlay),
                 () -> writeCredentials(cluster),
