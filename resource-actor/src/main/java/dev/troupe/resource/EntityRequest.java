@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,6 +42,9 @@ final class EntityRequest {
     /** How often a message without an answer is sent again. Some clients give up after three seconds. */
     private static final Duration ATTEMPT = Duration.ofMillis(500);
 
+    /** The count of messages after an only one was answered. */
+    private static final int NO_FURTHER_MESSAGE = Integer.MIN_VALUE;
+
     private final ActorSystem<?> system;
     private final ActorRef<ShardingEnvelope<ObjectCommand>> region;
     private final ResourceKey key;
@@ -50,20 +54,27 @@ final class EntityRequest {
     private final Instant deadline;
     private final InstantSource clock;
     private final CompletableFuture<Reply> result = new CompletableFuture<>();
+    private final ExecutedWrites executed;
+    private final AtomicInteger messages = new AtomicInteger();
     private volatile @Nullable Cancellable next;
 
-    /** @param request null for a read */
+    /**
+     * @param request null for a read
+     * @param executed the responses that this node's entities keep for further messages
+     */
     EntityRequest(
             ActorSystem<?> system,
             ActorRef<ShardingEnvelope<ObjectCommand>> region,
             ResourceKey key,
             @Nullable WriteRequest request,
+            ExecutedWrites executed,
             Instant deadline,
             InstantSource clock) {
         this.system = system;
         this.region = region;
         this.key = key;
         this.request = request;
+        this.executed = executed;
         this.id = request == null ? "" : UUID.randomUUID().toString();
         this.began = clock.instant();
         this.deadline = deadline;
@@ -90,7 +101,7 @@ final class EntityRequest {
     }
 
     private void send() {
-        if (result.isDone()) {
+        if (messages.incrementAndGet() < 0 || result.isDone()) {
             return;
         }
         Duration left = clock.instant().until(deadline);
@@ -130,6 +141,9 @@ final class EntityRequest {
         } else if (reply instanceof ObjectCommand.Unsure && mayWaitForLease()) {
             sendAfter(PAUSE);
         } else {
+            if (reply instanceof ObjectCommand.Answered && messages.compareAndSet(1, NO_FURTHER_MESSAGE)) {
+                executed.forget(id);
+            }
             result.complete(reply);
         }
     }

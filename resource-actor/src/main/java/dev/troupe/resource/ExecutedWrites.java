@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExecutedWrites {
     private static final long MOST_BYTES = 16L * 1024 * 1024;
+
+    /** What an entry needs in addition to its object's text. */
+    private static final int ENTRY_BYTES = 400;
+
     private static final Duration KEPT = Duration.ofSeconds(30);
 
     private final Map<String, Executed> latest = new LinkedHashMap<>();
@@ -25,7 +29,7 @@ final class ExecutedWrites {
 
     private record Executed(WriteResponse answer, Instant at) {
         private int size() {
-            return answer.object().body().length;
+            return answer.object().body().length + ENTRY_BYTES;
         }
     }
 
@@ -42,6 +46,14 @@ final class ExecutedWrites {
                 next = oldest.next()) {
             bytes -= next.size();
             oldest.remove();
+        }
+    }
+
+    /** The request has its response, and none of its messages is still on its way. */
+    synchronized void forget(String id) {
+        Executed executed = latest.remove(id);
+        if (executed != null) {
+            bytes -= executed.size();
         }
     }
 

@@ -163,7 +163,7 @@ public final class ObjectSharding implements ObjectClient {
     /** @param request null for a read */
     private CompletionStage<Reply> ask(ResourceKey key, Instant deadline, @Nullable WriteRequest request) {
         try {
-            return new EntityRequest(system, region(key), key, request, deadline, clock).start();
+            return new EntityRequest(system, region(key), key, request, host.executed(), deadline, clock).start();
         } catch (ApiException noSuchKind) {
             return CompletableFuture.failedFuture(noSuchKind);
         }

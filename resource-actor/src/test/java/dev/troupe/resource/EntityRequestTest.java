@@ -2,16 +2,26 @@ package dev.troupe.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.FieldValidation;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.resource.ObjectCommand.Reply;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +30,9 @@ class EntityRequestTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Reply ANSWER = new ObjectCommand.Refused(new byte[0]);
 
+    private static final ResourceKey KEY = new ResourceKey("pods", "a", "b");
+
+    private final ExecutedWrites executed = new ExecutedWrites();
     private final TestProbe<ShardingEnvelope<ObjectCommand>> region = KIT.createTestProbe();
     private volatile Instant now = Instant.EPOCH;
     private final InstantSource clock = () -> now;
@@ -30,9 +43,38 @@ class EntityRequestTest {
     }
 
     private CompletionStage<Reply> read(Duration limit) {
-        return new EntityRequest(
-                        KIT.system(), region.ref(), new ResourceKey("pods", "a", "b"), null, now.plus(limit), clock)
-                .start();
+        return start(null, limit);
+    }
+
+    private CompletionStage<Reply> start(@Nullable WriteRequest request, Duration limit) {
+        return new EntityRequest(KIT.system(), region.ref(), KEY, request, executed, now.plus(limit), clock).start();
+    }
+
+    /** Answers a write after this number of its messages; returns the message. A JSON patch is sent only once. */
+    private ObjectCommand.Write answerWriteAfter(int messages) {
+        ObjectNode pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
+        pod.putObject("metadata").put("name", KEY.name());
+        WriteOptions options = new WriteOptions(
+                new UserInfo("alice", List.of()), false, "test", false, FieldValidation.STRICT, now.plus(PATIENCE));
+        WriteRequest.PatchType type = messages == 1 ? WriteRequest.PatchType.JSON : WriteRequest.PatchType.MERGE;
+        CompletionStage<Reply> result = start(new WriteRequest.Patch(KEY, "", type, new byte[0], options), PATIENCE);
+        ObjectCommand.Write write = (ObjectCommand.Write)
+                region.receiveSeveralMessages(messages).getFirst().message();
+        WriteResponse response = new WriteResponse(StoredObject.of(KEY, pod), WriteResponse.Outcome.CREATED, List.of());
+        executed.add(write.id(), response, now);
+        write.replyTo().tell(new ObjectCommand.Answered(response));
+        assertThat(result).succeedsWithin(PATIENCE);
+        return write;
+    }
+
+    @Test
+    void theResponseToAnOnlyMessageIsNotKept() {
+        assertThat(executed.answer(answerWriteAfter(1), null)).isNull();
+    }
+
+    @Test
+    void theResponseIsKeptForAFurtherMessage() {
+        assertThat(executed.answer(answerWriteAfter(2), null)).isNotNull();
     }
 
     private ActorRef<Reply> nextSender() {
