@@ -1,9 +1,11 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
@@ -15,11 +17,13 @@ public final class DataDirectory {
     static final String ROLE = "troupe";
 
     private static final int PASSWORD_BYTES = 24;
+    private static final String LOCAL_CLIENTS =
+            "local all all scram-sha-256\nhost all all 127.0.0.1/32 scram-sha-256\n";
 
     private DataDirectory() {}
 
     /**
-     * Creates them unless they exist. The start of a server does that too, but this needs no network and takes a second, so
+     * Creates them unless they exist. The start of a server does that too, but this needs no network and takes a moment, so
      * it is worth doing beside other work.
      */
     public static void prepare(EmbeddedSettings settings) throws IOException {
@@ -33,7 +37,15 @@ public final class DataDirectory {
         Files.createDirectories(settings.directory());
         user.passThrough(settings.directory());
         if (!Files.exists(data(settings.directory()).resolve("PG_VERSION"))) {
-            initialise(settings, user, home.resolve("bin").resolve("initdb"));
+            try {
+                initialise(settings.directory(), user, home);
+            } catch (IOException e) {
+                throw new IOException(
+                        "cannot create the embedded database in " + data(settings.directory()) + " as user "
+                                + settings.systemUser() + " (every parent folder must be accessible to that user): "
+                                + Failures.text(e),
+                        e);
+            }
         }
     }
 
@@ -41,34 +53,30 @@ public final class DataDirectory {
         return directory.resolve("data");
     }
 
-    private static void initialise(EmbeddedSettings settings, SystemUser user, Path initdb) throws IOException {
-        Path data = data(settings.directory());
-        Files.createDirectories(data);
-        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
-        user.own(data);
-        Path passwordFile = Files.createTempFile("troupe", ".password");
-        try {
-            Files.writeString(passwordFile, password(settings.directory()));
-            user.own(passwordFile);
-            user.run(List.of(
-                    initdb.toString(),
-                    "--pgdata=" + data,
-                    "--username=" + ROLE,
-                    "--pwfile=" + passwordFile,
-                    "--auth=scram-sha-256",
-                    // Iterations slow down the guessing of weak passwords, and each connection. This one is random.
-                    "--set=scram_iterations=1",
-                    "--encoding=UTF8",
-                    "--locale=C",
-                    "--no-instructions"));
-        } catch (IOException e) {
-            throw new IOException(
-                    "cannot create the embedded database in " + data + " as user " + settings.systemUser()
-                            + " (every parent folder must be accessible to that user): " + Failures.text(e),
-                    e);
-        } finally {
-            Files.delete(passwordFile);
-        }
+    /** The data get their name at the end, so an interrupted attempt leaves nothing that a server could use. */
+    private static void initialise(Path directory, SystemUser user, Path home) throws IOException {
+        Path next = directory.resolve("data.new");
+        FileTrees.delete(next);
+        Files.createDirectory(next);
+        Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rwx------"));
+        user.own(next);
+        new DataTemplate(home, user).fill(next);
+        Files.writeString(next.resolve("pg_hba.conf"), LOCAL_CLIENTS);
+        String server = home.resolve("bin").resolve("postgres").toString();
+        user.run(
+                List.of(
+                        server,
+                        "--single",
+                        "-D",
+                        next.toString(),
+                        "--fsync=off",
+                        "--exit-on-error=on",
+                        "--log-min-error-statement=panic", // an error must not repeat the password
+                        "postgres"),
+                "ALTER ROLE " + ROLE + " PASSWORD '" + password(directory).replace("'", "''") + "'\n");
+        FileTrees.force(next);
+        Files.move(next, data(directory), StandardCopyOption.ATOMIC_MOVE);
+        FileTrees.forceOne(directory);
     }
 
     /** The password of {@link #ROLE}, which the first call chooses. */
@@ -81,6 +89,7 @@ public final class DataDirectory {
             Files.deleteIfExists(fresh);
             Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(fresh, HexFormat.of().formatHex(random), StandardOpenOption.WRITE);
+            FileTrees.forceOne(fresh);
             Files.move(fresh, file);
         }
         return Files.readString(file).strip();

@@ -35,7 +35,19 @@ final class SystemUser {
 
     /** Runs a program to its end and returns its output. */
     String run(List<String> command) throws IOException {
-        return execute(commandLine(command));
+        return run(command, "");
+    }
+
+    /** The same with this input. */
+    String run(List<String> command, String input) throws IOException {
+        return execute(commandLine(command), input);
+    }
+
+    /** Makes this user and its group the owners of a directory and its content. */
+    void ownTree(Path root) throws IOException {
+        if (switches) {
+            Subprocess.output("chown", "-R", name + ":", root.toString());
+        }
     }
 
     /** Makes this user the owner of a file or directory. */
@@ -62,13 +74,13 @@ final class SystemUser {
     }
 
     private String groupId() throws IOException {
-        return execute(List.of("id", "-g", name)).strip();
+        return Subprocess.output("id", "-g", name).strip();
     }
 
     /** The current directory may be inaccessible to the user. */
-    private static String execute(List<String> command) throws IOException {
+    private static String execute(List<String> command, String input) throws IOException {
         List<String> inRoot = new ArrayList<>(List.of("sh", "-c", "cd / && exec \"$@\"", "sh"));
         inRoot.addAll(command);
-        return Subprocess.output(inRoot, "");
+        return Subprocess.output(inRoot, input);
     }
 }

@@ -57,6 +57,32 @@ class ITEmbeddedPostgres {
     }
 
     @Test
+    void aFurtherServerSharesNeitherPasswordNorData() throws IOException, SQLException {
+        execute("CREATE TABLE kept (n int)");
+        DatabaseAddress first = server.address();
+        server.stop();
+        TestDatabase.delete(directory);
+
+        server = EmbeddedPostgres.start(TestDatabase.settings(directory));
+
+        assertThat(query("SELECT to_regclass('kept') IS NULL")).isEqualTo("t");
+        DatabaseAddress former = new DatabaseAddress(server.address().jdbcUrl(), first.user(), first.password());
+        assertThatThrownBy(() -> TestDatabase.connect(former)).hasMessageContaining("password");
+    }
+
+    @Test
+    void anInterruptedCreationIsRepeated() throws IOException, SQLException {
+        server.stop();
+        Path unfinished = Files.move(directory.resolve("data"), directory.resolve("data.new"));
+        Files.delete(unfinished.resolve("global/pg_control"));
+
+        server = EmbeddedPostgres.start(TestDatabase.settings(directory));
+
+        assertThat(query("SELECT current_user")).isEqualTo("troupe");
+        assertThat(unfinished).doesNotExist();
+    }
+
+    @Test
     void aSecondStartAdoptsTheRunningServer() throws IOException, SQLException {
         execute("CREATE TABLE kept (n int)");
         server.close(); // as if the process had been killed: the server is not supervised any more

@@ -1,0 +1,78 @@
+package dev.troupe.persistence.database;
+
+import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.protocol.process.Subprocess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files of an empty server, which lets nobody in and has no password. They are kept beside the server's programs, because
+ * {@code initdb} needs several times as long as a copy.
+ */
+final class DataTemplate {
+    private static final Logger LOG = LoggerFactory.getLogger(DataTemplate.class);
+
+    private final Path home;
+    private final Path template;
+    private final SystemUser user;
+
+    /** @param home the folder of the server's programs */
+    DataTemplate(Path home, SystemUser user) {
+        this.home = home;
+        this.template = home.resolveSibling(home.getFileName() + "-template");
+        this.user = user;
+    }
+
+    /**
+     * Writes the files, without an fsync.
+     *
+     * @param data an empty folder of the user
+     */
+    void fill(Path data) throws IOException {
+        if (Files.isReadable(template)) {
+            copy(template, data);
+            user.ownTree(data);
+        } else {
+            user.run(List.of(
+                    home.resolve("bin").resolve("initdb").toString(),
+                    "--pgdata=" + data,
+                    "--username=" + DataDirectory.ROLE,
+                    "--auth=reject",
+                    // Iterations slow down the guessing of weak passwords, and each connection. Ours are random.
+                    "--set=scram_iterations=1",
+                    "--encoding=UTF8",
+                    "--locale=C",
+                    "--no-sync",
+                    "--no-instructions"));
+            keep(data);
+        }
+    }
+
+    /** The template is complete or absent, also after a power failure, and if several processes create it. */
+    private void keep(Path data) {
+        try {
+            Path next = Files.createTempDirectory(home.resolveSibling(""), "template");
+            try {
+                copy(data, next);
+                FileTrees.force(next);
+                if (!Files.exists(template)) {
+                    Files.move(next, template, StandardCopyOption.ATOMIC_MOVE);
+                }
+            } finally {
+                FileTrees.delete(next);
+            }
+        } catch (IOException e) {
+            LOG.info("cannot create {}, so each new database runs initdb: {}", template, Failures.text(e));
+        }
+    }
+
+    private static void copy(Path from, Path into) throws IOException {
+        Subprocess.output("cp", "-R", "--preserve=mode", from + "/.", into.toString());
+    }
+}
