@@ -66,15 +66,20 @@ public final class NodeIdentity {
         Path certificate = directory.resolve("node.crt");
         Path key = directory.resolve("node.key");
         writeAuthority(directory.resolve("ca.crt"), authority.self().certificatePem());
-        Identity wanted = authority.node(USER_PREFIX + name, role.groups, joined(name, addresses), now);
+        String user = USER_PREFIX + name;
+        List<String> names = joined(name, addresses);
         if (Files.exists(certificate) && Files.exists(key)) {
             Identity existing = Identity.read(certificate, key);
-            if (serves(existing, wanted, authority, now)) {
+            if (isFor(existing.certificate(), user, role, names)
+                    && !RotationDeadline.isDue(existing.certificate(), now)
+                    && isSignedBy(existing.certificate(), authority)
+                    && isPair(existing)) {
                 return existing;
             }
         }
-        wanted.write(certificate, key);
-        return wanted;
+        Identity issued = authority.node(user, role.groups, names, now);
+        issued.write(certificate, key);
+        return issued;
     }
 
     /**
@@ -105,14 +110,12 @@ public final class NodeIdentity {
         }
     }
 
-    private static boolean serves(Identity existing, Identity wanted, CertificateAuthority authority, Instant now) {
-        X509Certificate certificate = existing.certificate();
-        X500Principal subject = wanted.certificate().getSubjectX500Principal();
-        return !RotationDeadline.isDue(certificate, now)
-                && certificate.getSubjectX500Principal().equals(subject)
-                && alternativeNames(certificate).containsAll(alternativeNames(wanted.certificate()))
-                && isSignedBy(certificate, authority)
-                && isPair(existing);
+    private static boolean isFor(X509Certificate certificate, String user, Role role, List<String> names)
+            throws IOException {
+        X500Principal subject =
+                new X500Principal(CertificateAuthority.name(user, role.groups).getEncoded());
+        return certificate.getSubjectX500Principal().equals(subject)
+                && names.stream().map(CertificateAuthority::plain).allMatch(alternativeNames(certificate)::contains);
     }
 
     private static boolean isSignedBy(X509Certificate certificate, CertificateAuthority authority) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -130,13 +132,16 @@ public final class LocalCluster {
         }
         cluster.write(directory.state());
         LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
-        // The slow steps of a new cluster. The configuration then finds its certificates and its database's files.
+        // The slow steps of a new cluster.
+        AtomicReference<Pki> pki = new AtomicReference<>();
         together(List.of(
                 () -> connect(cluster, underlay),
-                () -> writeCredentials(cluster),
+                () -> pki.set(writeCredentials(cluster)),
                 () -> cluster.databaseHost()
                         .ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).prepare())));
-        cluster.nodes().forEach(configure(cluster, underlay).andThen(start(cluster, underlay)));
+        cluster.nodes()
+                .forEach(configure(cluster, underlay, Objects.requireNonNull(pki.get()))
+                        .andThen(start(cluster, underlay)));
         for (NodeState node : cluster.nodes()) {
             new NodeStart(directory, new NodeProcess(directory, cluster, node, underlay), node, say).await();
         }
@@ -151,7 +156,10 @@ public final class LocalCluster {
 
     /** Starts the database that nodes share, if there is one; returns a function that writes a node's configuration. */
     Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge underlay) {
-        Pki pki = writeCredentials(cluster);
+        return configure(cluster, underlay, writeCredentials(cluster));
+    }
+
+    private Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge underlay, Pki pki) {
         DatabaseAddress database = cluster.databaseHost()
                 .map(host -> new LocalDatabase(directory, cluster, host, underlay).start(pki.authority()))
                 .orElse(null);
