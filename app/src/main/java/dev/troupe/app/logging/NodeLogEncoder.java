@@ -5,7 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import com.typesafe.config.Config;
 import org.jspecify.annotations.Nullable;
 
-/** Writes lines of text with the pattern of {@code logback.xml}, or of JSON once a node is configured for it. */
+/** Writes lines of text with the pattern of {@link LogSetup}, or of JSON once a node is configured for it. */
 public final class NodeLogEncoder extends PatternLayoutEncoder {
     private static volatile @Nullable JsonLines json;
 
