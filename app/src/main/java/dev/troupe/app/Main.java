@@ -1,6 +1,7 @@
 package dev.troupe.app;
 
 import dev.troupe.api.Failures;
+import dev.troupe.app.aotcache.TrainClientCommand;
 import dev.troupe.app.aotcache.TrainCommand;
 import dev.troupe.app.aotcache.TrainRunCommand;
 import dev.troupe.app.cli.BackupCommand;
@@ -72,6 +73,7 @@ public final class Main implements Runnable {
             JvmOptionsCommand.class,
             TrainCommand.class,
             TrainRunCommand.class,
+            TrainClientCommand.class,
             CommandLine.HelpCommand.class);
 
     /** Commands that work for a node, with their output in a log file. */

@@ -2,11 +2,13 @@ package dev.troupe.app.aotcache;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.local.Installation;
+import dev.troupe.app.local.JvmOptions;
 import dev.troupe.app.node.NodeServer;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,9 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
 @Command(name = "train-run", hidden = true, description = "Runs a node under load; train calls this.")
 public final class TrainRunCommand implements Callable<Integer> {
+    /** The launcher knows this name. */
+    private static final String COMMANDS_CACHE = "commands.aot";
+
     private static final int FEW_OBJECTS = 200;
     /** Enough that the JVM optimizes what runs once for each of them. */
     private static final int MANY_OBJECTS = 1000;
@@ -40,6 +45,8 @@ public final class TrainRunCommand implements Callable<Integer> {
         new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, FEW_OBJECTS).objects();
         TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2, MANY_OBJECTS);
         workload.objects();
+        Path cache = JvmOptions.cache(Installation.current().home()).resolveSibling(COMMANDS_CACHE);
+        boolean commands = TrainingRun.create(cache, Redirect.INHERIT, "train-client", directory.toString(), server);
         DatabaseAddress database =
                 EmbeddedPostgres.running(directory.resolve("database")).orElseThrow();
         NodeServer second = start(
@@ -55,9 +62,9 @@ public final class TrainRunCommand implements Callable<Integer> {
         workload.pods();
         second.stop();
         workload.scheduling();
-        TrainingClasses.load(Path.of(Installation.current().classPath()).resolveSibling("lib"), directory);
+        TrainingClasses.load(directory);
         node.stop();
-        return 0;
+        return commands ? 0 : 1;
     }
 
     private NodeServer start(int number, Pki identities, Map<String, String> database) throws Exception {

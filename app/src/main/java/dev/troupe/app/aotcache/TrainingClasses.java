@@ -1,11 +1,14 @@
 package dev.troupe.app.aotcache;
 
+import dev.troupe.app.local.Installation;
 import dev.troupe.node.adapter.CriRuntime;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,20 +21,44 @@ final class TrainingClasses {
     private static final Logger LOG = LoggerFactory.getLogger(TrainingClasses.class);
     private static final String SUFFIX = ".class";
 
+    /** Few nodes need these, and each class of the cache costs memory, and time at each start. */
+    private static final List<String> RARE = List.of(
+            "dev/troupe/app/chaos/",
+            "dev/troupe/app/cli/",
+            "dev/troupe/app/client/",
+            "dev/troupe/app/hardening/",
+            "dev/troupe/app/history/",
+            "dev/troupe/app/join/",
+            "dev/troupe/app/kube/",
+            "dev/troupe/app/local/",
+            "dev/troupe/app/preflight/",
+            "dev/troupe/app/upgrade/",
+            "dev/troupe/customresource/",
+            "dev/troupe/expression/",
+            "dev/troupe/node/csi/");
+
     private TrainingClasses() {}
 
-    /**
-     * @param libraries the folder with the jars
-     * @param directory an existing folder
-     */
-    static void load(Path libraries, Path directory) throws IOException, ClassNotFoundException {
+    /** @param directory an existing folder */
+    static void load(Path directory) throws IOException, ClassNotFoundException {
         askRuntime(directory.resolve("absent.sock"));
         // The initializer of each loads more than a hundred other classes.
         Class.forName("dev.troupe.node.adapter.cri.Cri");
         Class.forName("org.xbill.DNS.Type");
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "*.jar")) {
+        loadOwn(name -> name.startsWith("dev/troupe/") && RARE.stream().noneMatch(name::startsWith));
+    }
+
+    /** @param packages as folders in a jar */
+    static void loadOwn(List<String> packages) throws IOException {
+        loadOwn(name -> packages.stream().anyMatch(name::startsWith));
+    }
+
+    private static void loadOwn(Predicate<String> wanted) throws IOException {
+        Path program = Path.of(Installation.current().classPath());
+        load(program, wanted);
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(program.resolveSibling("lib"), "*.jar")) {
             for (Path jar : jars) {
-                loadOwn(jar);
+                load(jar, wanted);
             }
         }
     }
@@ -45,11 +72,11 @@ final class TrainingClasses {
         }
     }
 
-    private static void loadOwn(Path jar) throws IOException {
+    private static void load(Path jar, Predicate<String> wanted) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
             file.stream()
                     .map(entry -> entry.getName())
-                    .filter(name -> name.startsWith("dev/troupe/") && name.endsWith(SUFFIX))
+                    .filter(name -> name.endsWith(SUFFIX) && wanted.test(name))
                     .forEach(TrainingClasses::load);
         }
     }

@@ -180,6 +180,7 @@ public final class JvmOptions {
                 "--sun-misc-unsafe-memory-access=allow",
                 // Netty would record a stack trace for a sample of its buffers.
                 "-Dio.netty.leakDetection.level=disabled",
+                "-Dio.netty.jfr.enabled=false", // its events would load the JDK's flight recorder at each start
                 "-Dtroupe.home=" + home));
     }
 }
