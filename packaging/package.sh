@@ -38,6 +38,8 @@ make_program() {
   rm -f "$program/train.log"
 }
 
+commands="dev.troupe.app.Main\$Complete"
+
 # Creates man pages from the commands' help texts, with picocli's generator.
 make_manual() {
   local manual=$1 jar
@@ -45,7 +47,7 @@ make_manual() {
   (cd "$root" && mvn -q -B -N dependency:copy -DoutputDirectory="$work" \
     -Dartifact="info.picocli:picocli-codegen:$(basename "${jar#picocli-}" .jar)")
   "$JAVA_HOME/bin/java" -cp "$(echo "$program"/app-*.jar):$work/${jar/picocli/picocli-codegen}" \
-    picocli.codegen.docgen.manpage.ManPageGenerator -d "$work/manual" dev.troupe.app.Main >/dev/null
+    picocli.codegen.docgen.manpage.ManPageGenerator -d "$work/manual" "$commands" >/dev/null
   cat "$here/files.adoc" >>"$work/manual/troupe.adoc"
   rm "$work/manual/troupe-help.adoc"
   sed -i -E 's/^([a-z]+) {2,}/\1:: /' "$work"/manual/*.adoc
@@ -56,7 +58,7 @@ make_manual() {
 make_completion() {
   mkdir -p "$1"
   (cd "$1" && "$program/runtime/bin/java" -cp "$(echo "$program"/app-*.jar)" picocli.AutoComplete --force --name troupe \
-    --completionScript troupe dev.troupe.app.Main)
+    --completionScript troupe "$commands")
   sed -i 1d "$1/troupe" # the shebang line, because bash reads this file and does not execute it
 }
 

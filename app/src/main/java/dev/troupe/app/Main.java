@@ -43,38 +43,45 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = "troupe " + TroupeVersion.TEXT,
         footer = {"", "In a checkout also: ./troupe test, ./troupe bench and ./troupe package."})
-public final class Main implements Runnable {
+public sealed class Main implements Runnable {
 
-    private static final List<Class<?>> COMMANDS = List.of(
-            UpCommand.class,
-            DownCommand.class,
-            StatusCommand.class,
-            CheckCommand.class,
-            KubectlCommand.class,
-            KubeCommand.class,
-            ImageCommand.class,
-            NodeCommand.class,
-            ChaosCommand.class,
-            ReplayCommand.class,
-            DiffCommand.class,
-            HistoryCommand.class,
-            BackupCommand.class,
-            RestoreCommand.class,
-            RestoreRunCommand.class,
-            ForkCommand.class,
-            UpgradeCommand.class,
-            InitCommand.class,
-            JoinCommand.class,
-            TokenCommand.class,
-            UserCommand.class,
-            ResetCommand.class,
-            NodeRunCommand.class,
-            NodeShutdownCommand.class,
-            JvmOptionsCommand.class,
-            TrainCommand.class,
-            TrainRunCommand.class,
-            TrainClientCommand.class,
-            CommandLine.HelpCommand.class);
+    /** With all commands, for the generators of man pages and shell completion. */
+    @Command(
+            subcommands = {
+                UpCommand.class,
+                DownCommand.class,
+                StatusCommand.class,
+                CheckCommand.class,
+                KubectlCommand.class,
+                KubeCommand.class,
+                ImageCommand.class,
+                NodeCommand.class,
+                ChaosCommand.class,
+                ReplayCommand.class,
+                DiffCommand.class,
+                HistoryCommand.class,
+                BackupCommand.class,
+                RestoreCommand.class,
+                RestoreRunCommand.class,
+                ForkCommand.class,
+                UpgradeCommand.class,
+                InitCommand.class,
+                JoinCommand.class,
+                TokenCommand.class,
+                UserCommand.class,
+                ResetCommand.class,
+                NodeRunCommand.class,
+                NodeShutdownCommand.class,
+                JvmOptionsCommand.class,
+                TrainCommand.class,
+                TrainRunCommand.class,
+                TrainClientCommand.class,
+                CommandLine.HelpCommand.class
+            })
+    public static final class Complete extends Main {}
+
+    private static final List<Class<?>> COMMANDS =
+            List.of(Complete.class.getAnnotation(Command.class).subcommands());
 
     /** Commands that work for a node, with their output in a log file. */
     private static final Set<String> LOGGING = Set.of("node-run", "restore-run", "train-run");
