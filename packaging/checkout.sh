@@ -176,7 +176,7 @@ make_cache() {
   ensure_user
   say "preparing the JVM's cache (once after a build; takes about a minute)"
   prepare dev.troupe.app.Main
-  "${java[@]}" train || say "could not create the JVM's cache, so nodes start slowly; see $program/train.log"
+  "${java[@]}" train || say "could not create one of the JVM's caches, so nodes or commands start slowly; see $program/train.log"
   touch "$program/trained"
 }
 

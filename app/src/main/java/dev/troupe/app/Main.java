@@ -80,9 +80,6 @@ public sealed class Main implements Runnable {
             })
     public static final class Complete extends Main {}
 
-    private static final List<Class<?>> COMMANDS =
-            List.of(Complete.class.getAnnotation(Command.class).subcommands());
-
     /** Commands that work for a node, with their output in a log file. */
     private static final Set<String> LOGGING = Set.of("node-run", "restore-run", "train-run");
 
@@ -122,18 +119,23 @@ public sealed class Main implements Runnable {
 
     /** Only the command that the arguments name, because reading the options of all would delay each start. */
     private static List<Class<?>> needed(String[] arguments) {
-        for (Class<?> command : COMMANDS) {
+        for (Class<?> command : all()) {
             Command declared = command.getAnnotation(Command.class);
             if (arguments.length > 0 && declared.name().equals(arguments[0]) && !declared.helpCommand()) {
                 return List.of(command);
             }
         }
-        return COMMANDS;
+        return all();
+    }
+
+    /** Not a constant, because a node starts without reading any annotation. */
+    private static List<Class<?>> all() {
+        return List.of(Complete.class.getAnnotation(Command.class).subcommands());
     }
 
     /** All commands. */
     static CommandLine commandLine() {
-        return commandLine(COMMANDS);
+        return commandLine(all());
     }
 
     private static CommandLine commandLine(List<Class<?>> subcommands) {

@@ -41,6 +41,11 @@ public final class TrainClientCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "URL", description = "The API of its node.")
     private String server = "";
 
+    /** The cache of commands; the launcher knows its name. */
+    static Path cache() {
+        return JvmOptions.cache(Installation.current().home()).resolveSibling("commands.aot");
+    }
+
     @Override
     public Integer call() throws Exception {
         new CommandLine(new UpCommand()).parseArgs("--nodes", "3", "--isolated");

@@ -23,7 +23,8 @@ public final class TrainCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory("troupe-train");
         try {
             Redirect log = Redirect.to(cache.resolveSibling("train.log").toFile());
-            return TrainingRun.create(cache, log, "train-run", directory.toString()) ? 0 : 1;
+            boolean created = TrainingRun.create(cache, log, "train-run", directory.toString());
+            return created && Files.exists(TrainClientCommand.cache()) ? 0 : 1;
         } finally {
             FileTrees.delete(directory);
         }

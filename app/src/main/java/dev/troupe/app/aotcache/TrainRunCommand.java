@@ -1,8 +1,6 @@
 package dev.troupe.app.aotcache;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.app.local.Installation;
-import dev.troupe.app.local.JvmOptions;
 import dev.troupe.app.node.NodeServer;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
@@ -24,9 +22,6 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
 @Command(name = "train-run", hidden = true, description = "Runs a node under load; train calls this.")
 public final class TrainRunCommand implements Callable<Integer> {
-    /** The launcher knows this name. */
-    private static final String COMMANDS_CACHE = "commands.aot";
-
     private static final int FEW_OBJECTS = 200;
     /** Enough that the JVM optimizes what runs once for each of them. */
     private static final int MANY_OBJECTS = 1000;
@@ -45,8 +40,8 @@ public final class TrainRunCommand implements Callable<Integer> {
         new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, FEW_OBJECTS).objects();
         TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2, MANY_OBJECTS);
         workload.objects();
-        Path cache = JvmOptions.cache(Installation.current().home()).resolveSibling(COMMANDS_CACHE);
-        boolean commands = TrainingRun.create(cache, Redirect.INHERIT, "train-client", directory.toString(), server);
+        // If this fails, nodes still get their cache; train reports the missing one.
+        TrainingRun.create(TrainClientCommand.cache(), Redirect.INHERIT, "train-client", directory.toString(), server);
         DatabaseAddress database =
                 EmbeddedPostgres.running(directory.resolve("database")).orElseThrow();
         NodeServer second = start(
@@ -64,7 +59,7 @@ public final class TrainRunCommand implements Callable<Integer> {
         workload.scheduling();
         TrainingClasses.load(directory);
         node.stop();
-        return commands ? 0 : 1;
+        return 0;
     }
 
     private NodeServer start(int number, Pki identities, Map<String, String> database) throws Exception {

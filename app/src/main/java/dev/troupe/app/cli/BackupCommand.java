@@ -2,14 +2,13 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.history.HistoryClient;
 import dev.troupe.app.history.SecretKeysFile;
+import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -54,9 +53,7 @@ public final class BackupCommand implements Callable<Integer> {
             try (OutputStream out = Files.newOutputStream(partial)) {
                 source.transferTo(out);
             }
-            try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
+            FileTrees.forceOne(partial);
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(partial);
