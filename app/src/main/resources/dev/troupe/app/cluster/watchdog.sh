@@ -1,18 +1,20 @@
 #!/usr/bin/env bash
 # Runs a node's JVM, or follows a running one, and outlives it. When the node's lease expires (because the JVM has
-# exited, hangs, or has lost the connection to the other nodes), the watchdog stops the node's exclusive pods and
-# removes the shared address and the addresses of load balancers, because other nodes may then replace them. It restarts
+# exited, hangs, or has lost the connection to the other nodes), the watchdog removes the shared address and the
+# addresses of load balancers, and stops the pods that ask for it, because other nodes may then replace them. It restarts
 # a JVM that it runs itself if the other nodes had declared the node dead.
 #
 #   watchdog.sh STATE EXCLUSIVE CGROUPS ADDRESS COMMAND…
 #   watchdog.sh STATE EXCLUSIVE CGROUPS ADDRESS --follow PID
 #     STATE      the watchdog's folder, with pid files and the pipe for the lease's expiry times from the JVM
-#     EXCLUSIVE  a folder with one file for each exclusive pod that may run here, named by the pod's uid
+#     EXCLUSIVE  a folder with one file for each pod to stop, named by the pod's uid. It contains the time for which the
+#                pod may run after the end of the lease; an empty file means none
 #     CGROUPS    the control group of this node's pods, such as /troupe/node-1
 #     ADDRESS    the shared address, - for none
 #
 # Times are in milliseconds since the machine's boot, based on /proc/uptime.
 set -u
+shopt -s globstar nullglob
 state=$1 exclusive=$2 cgroups=$3 address=$4
 shift 4
 begin_anew=75 # the exit code of a node that was declared dead
@@ -29,22 +31,59 @@ start() {
   echo "$jvm" >"$state/node.pid.next" && mv "$state/node.pid.next" "$state/node.pid"
 }
 
-# Sends SIGKILL to all processes in the control groups of exclusive pods. Called repeatedly, because new ones may be
-# starting.
-stop_exclusive() {
-  local file group
-  stopped_any=false
-  for file in "$exclusive"/*; do
-    [ -e "$file" ] || continue
-    stopped_any=true
-    for group in /sys/fs/cgroup{,/*}"$cgroups"/{,burstable/,besteffort/}pod"${file##*/}"; do
-      [ -d "$group" ] || continue
-      if [ -e "$group/cgroup.kill" ]; then
-        echo 1 >"$group/cgroup.kill"
-      else
-        find "$group" -name cgroup.procs -exec cat {} + 2>/dev/null | sort -u | xargs -r kill -KILL 2>/dev/null
-      fi
+# Reads one renewal from the pipe, and waits at most $1 seconds for it.
+receive() {
+  local part line
+  if read -r -t "$1" part <&3; then
+    line=$rest$part rest=''
+    if ((line > until_ms)); then # a lease is never shortened
+      until_ms=$line
+      echo "$until_ms" >"$state/lease.until"
+    fi
+  else
+    rest+=$part # the read timed out in the middle of a line
+  fi
+}
+
+# Sets left_ms to the rest of the lease, negative after its end. Reads all waiting renewals, so that a watchdog that has
+# fallen behind never acts on an old one.
+look_at_lease() {
+  now
+  while read -r -t 0 <&3; do receive 1; done
+  left_ms=$((until_ms - now_ms))
+}
+
+# Sends SIGKILL to all processes of the pod with the uid $1, and leaves a note for the agent. Starts no program, which
+# takes seconds on a busy machine.
+stop_pod() {
+  local group list found pids=()
+  for group in /sys/fs/cgroup{,/*}"$cgroups"/{,burstable/,besteffort/}pod"$1"; do
+    [ -d "$group" ] || continue
+    for list in "$group"/**/cgroup.procs; do
+      mapfile -t found 2>/dev/null <"$list" && pids+=("${found[@]}")
     done
+    [ ! -e "$group/cgroup.kill" ] || echo 1 >"$group/cgroup.kill"
+  done
+  ((${#pids[@]} > 0)) || return 0
+  for found in "${pids[@]}"; do
+    # 0 stands for a process of another PID namespace.
+    [ "$found" = 0 ] || kill -KILL "$found" 2>/dev/null
+  done
+  echo "watchdog: stopped pod $1, because this node has had no lease for $((-left_ms)) ms"
+  echo "$((-left_ms))" >"$exclusive/.stopped-$1"
+}
+
+# Stops the pods whose time without a lease is over. Called repeatedly, because new containers may be starting. Sets
+# "listed" if there are such pods, and "pending" if some still have time.
+stop_due_pods() {
+  local file after_ms
+  listed=false pending=false
+  for file in "$exclusive"/*; do
+    listed=true
+    look_at_lease
+    after_ms=''
+    read -r after_ms 2>/dev/null <"$file" || [ -e "$file" ] || continue
+    if ((left_ms + after_ms > 0)); then pending=true; else stop_pod "${file##*/}"; fi
   done
 }
 
@@ -62,6 +101,7 @@ mkfifo -m 600 "$state/lease.pipe" # only for the owner, because every reader rem
 exec 3<>"$state/lease.pipe"
 read -r until_ms 2>/dev/null <"$state/lease.until" || until_ms=0
 held=true
+pending=false
 restarting=false
 rest=''
 if [ -n "$follows" ]; then jvm=$follows; else start "$@"; fi
@@ -74,31 +114,23 @@ withdraw() {
 }
 
 while :; do
-  now
-  left=$((until_ms - now_ms))
-  if ((left > 0)); then
+  look_at_lease
+  if ((left_ms > 0)); then
     held=true
-    wait_ms=$((left < 1000 ? left : 1000))
+    wait_ms=$((left_ms < 1000 ? left_ms : 1000))
   else
     if $held; then
-      echo "watchdog: the lease of this node has expired; exclusive pods are stopped"
+      echo "watchdog: the lease of this node has expired"
       [ "$address" = - ] || withdraw
       # The addresses of load balancers, which other nodes have already taken over.
       ip addr flush dev lo label lo:troupe 2>/dev/null
     fi
     held=false
-    stop_exclusive
-    if $stopped_any; then wait_ms=200; else wait_ms=1000; fi
+    stop_due_pods
+    if $listed; then wait_ms=200; else wait_ms=1000; fi
   fi
-  if read -r -t "$(printf '%d.%03d' $((wait_ms / 1000)) $((wait_ms % 1000)))" part <&3; then
-    line=$rest$part rest=''
-    if ((line > until_ms)); then # a lease is never shortened
-      until_ms=$line
-      echo "$until_ms" >"$state/lease.until"
-    fi
-  else
-    rest+=$part # the read timed out in the middle of a line
-  fi
+  printf -v seconds '%d.%03d' $((wait_ms / 1000)) $((wait_ms % 1000))
+  receive "$seconds"
   if [ -n "$jvm" ] && ! kill -0 "$jvm" 2>/dev/null; then
     code=0 # for a followed JVM, which another process supervises
     [ -n "$follows" ] || {
@@ -113,7 +145,7 @@ while :; do
       jvm=''
     fi
   fi
-  if [ -z "$jvm" ] && ! $held; then
+  if [ -z "$jvm" ] && ! $held && ! $pending; then
     exit 0
   fi
 done

@@ -32,6 +32,7 @@ class ITWatchdog {
 
     private Path state;
     private Path exclusive;
+    private String uid;
     private Path top;
     private Process pod;
 
@@ -39,7 +40,7 @@ class ITWatchdog {
     void startPod() throws IOException {
         state = Files.createDirectory(folder.resolve("state"));
         exclusive = Files.createDirectory(folder.resolve("exclusive"));
-        String uid = UUID.randomUUID().toString();
+        uid = UUID.randomUUID().toString();
         boolean unified = Files.exists(CGROUPS.resolve("cgroup.controllers"));
         top = (unified ? CGROUPS : CGROUPS.resolve("pids")).resolve(root.substring(1));
         Path group = top.resolve("besteffort/pod" + uid + "/container");
@@ -111,6 +112,45 @@ class ITWatchdog {
         assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
         long lived = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last);
         assertThat(lived).isGreaterThanOrEqualTo(LEASE_MILLIS - 100).isLessThan(LEASE_MILLIS + 3000);
+    }
+
+    @Test
+    void givesAPodItsOwnTimeAfterTheJvmAndTheLeaseHaveEnded() throws Exception {
+        Files.writeString(exclusive.resolve(uid), "2000\n");
+        long began = System.nanoTime();
+        renewInState();
+        watch("exit 137");
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))
+                .isGreaterThanOrEqualTo(LEASE_MILLIS + 2000 - 100);
+        Path note = exclusive.resolve(".stopped-" + uid);
+        await().ignoreExceptions()
+                .until(() -> Long.parseLong(Files.readString(note).strip()) >= 2000);
+    }
+
+    @Test
+    void stopsNothingForRenewalsThatItReadsLate() throws Exception {
+        Files.writeString(state.resolve("lease.until"), "1\n");
+        Files.delete(exclusive.resolve(uid));
+        Process watchdog = watch("sleep 1000");
+        await().until(() -> Files.readString(folder.resolve("said-1")).contains("has expired"));
+        signal("-STOP", watchdog);
+        Files.createFile(exclusive.resolve(uid));
+        StringBuilder renewals = new StringBuilder();
+        for (int old = 2; old < 500; old++) {
+            renewals.append(old).append('\n');
+        }
+        String newest = Long.MAX_VALUE / 2 + "\n";
+        Files.writeString(state.resolve("lease.pipe"), renewals + newest, StandardOpenOption.WRITE);
+        signal("-CONT", watchdog);
+        await().until(() -> Files.readString(state.resolve("lease.until")).equals(newest));
+        assertThat(pod.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
+    }
+
+    private void signal(String signal, Process process) throws Exception {
+        assertThat(start(List.of("bash", "-c", "kill " + signal + " " + process.pid()))
+                        .waitFor())
+                .isZero();
     }
 
     /** The state of an earlier watchdog, so that a new one does not start with an expired lease. */
