@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.node.plan.CgroupPlan;
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.PodAdmission;
 import dev.troupe.node.plan.PodWorkerState;
@@ -51,6 +52,11 @@ final class AllocatedPods {
     synchronized void remove(String uid) {
         admitted.remove(uid);
         waiting.remove(uid);
+    }
+
+    /** What the Burstable pods request together, in thousandths of a core. */
+    synchronized long burstableMilliCpu() {
+        return CgroupPlan.burstableMilliCpu(admitted.values());
     }
 
     /** Why the node rejects a pod that it has not seen before; null if it accepts the pod. */

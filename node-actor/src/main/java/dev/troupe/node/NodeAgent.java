@@ -2,7 +2,6 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.EvictionRanking;
 import dev.troupe.node.plan.NodeFacts;
@@ -19,7 +18,6 @@ import dev.troupe.node.port.RuntimeVersion;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
@@ -33,7 +31,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +62,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private final AllocatedPods admitted;
     private final PodIndex index = new PodIndex();
     private final Map<String, Set<String>> lastSeen = new HashMap<>();
-    private final Set<AutoCloseable> subscriptions = new HashSet<>();
+    private final AgentSubscriptions subscriptions;
     private Set<String> leftovers = Set.of();
     private final LogRotation logRotation;
     private @Nullable NodeAgentDependencies services;
@@ -132,6 +129,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         super(context);
         this.parts = parts;
         this.timers = timers;
+        this.subscriptions = new AgentSubscriptions(parts);
         this.machine = new Machine(parts.settings(), parts.volumes(), parts.clock(), Path.of("/proc"));
         this.admitted = new AllocatedPods(parts.settings(), parts.feed(), machine::pressures);
         this.logRotation = new LogRotation(
@@ -149,7 +147,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
                 .onSignal(ChildFailed.class, this::failed)
                 .onSignal(Terminated.class, ended -> this)
                 .onSignal(PostStop.class, signal -> {
-                    closeSubscriptions();
+                    subscriptions.close();
                     return this;
                 })
                 .build();
@@ -167,6 +165,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
             case PodChanged changed -> {
                 TraceSpan span = Tracing.ofChange(changed.change().revision(), "node-agent");
                 podChanged(changed.change());
+                services().qosGroups().update();
                 span.end();
             }
             case Synced done -> {
@@ -230,40 +229,9 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     private void subscribe() {
         ActorRef<Command> self = getContext().getSelf();
-        subscriptions.add(parts.runtime().exits(event -> self.tell(new FromRuntime(event))));
-        for (String resource : List.of(Resources.CONFIG_MAPS, Resources.SECRETS)) {
-            subscriptions.add(parts.feed()
-                    .subscribe(FeedFilter.of(resource), parts.feed().head(), change -> {
-                        if (index.isRead(change.object().key())) {
-                            self.tell(new ReferenceChanged(change.object().key()));
-                        }
-                    }));
-        }
-        subscriptions.add(parts.feed().subscribe(ours(), 0, new ChangeFeed.Subscriber() {
-            @Override
-            public void changed(Change change) {
-                self.tell(new PodChanged(change));
-            }
-
-            @Override
-            public void synced(long revision) {
-                self.tell(new Synced());
-            }
-        }));
-    }
-
-    private FeedFilter ours() {
-        return FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
-    }
-
-    private void closeSubscriptions() {
-        for (AutoCloseable subscription : subscriptions) {
-            try {
-                subscription.close();
-            } catch (Exception e) {
-                getContext().getLog().debug("closing a subscription", e);
-            }
-        }
+        subscriptions.followExits(event -> self.tell(new FromRuntime(event)));
+        subscriptions.followReferences(index, key -> self.tell(new ReferenceChanged(key)));
+        subscriptions.followPods(change -> self.tell(new PodChanged(change)), () -> self.tell(new Synced()));
     }
 
     /** A pod that cannot be read must not stop the others. */
@@ -320,7 +288,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     /** Replaces a failed worker; the new one observes everything again, as after a restart of the agent. */
     private void replace(String uid) {
-        StoredObject object = parts.feed().list(ours()).objects().stream()
+        StoredObject object = parts.feed().list(subscriptions.ours()).objects().stream()
                 .filter(pod -> pod.header().uid().equals(uid))
                 .findFirst()
                 .orElse(null);
@@ -379,6 +347,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     }
 
     private void compare(RuntimeListing listing) {
+        services().qosGroups().update();
         index.forgetStrays();
         Map<String, Set<String>> seen = listing.byPod();
         Set<String> uids = new HashSet<>(seen.keySet());

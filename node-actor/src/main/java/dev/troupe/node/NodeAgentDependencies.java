@@ -25,8 +25,9 @@ import java.nio.file.Path;
  *
  * @param node the node's properties that its pods need
  * @param pods the dependencies of the workers
+ * @param qosGroups to be updated when the node's pods have changed
  */
-record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods) {
+record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods, QosGroupUpdater qosGroups) {
 
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
@@ -71,7 +72,9 @@ record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods) {
                 new PodStatusPlan.Host(settings.addresses(), runtime.name(), features.recursiveReadOnly()),
                 pod -> admitted.resize(pod, node),
                 parts.clock());
-        return new NodeAgentDependencies(node, pods);
+        QosGroupUpdater qosGroups =
+                new QosGroupUpdater(settings, facts.memoryBytes(), admitted::burstableMilliCpu, parts.blocking());
+        return new NodeAgentDependencies(node, pods, qosGroups);
     }
 
     private static String readIfThere(Path file) {

@@ -66,7 +66,12 @@ final class AgentHarness implements AutoCloseable {
     private ActorRef<NodeAgentSupervisor.Command> agent;
 
     AgentHarness(Path folder, Behaviour behaviour) {
-        settings = settings(folder, "");
+        this(folder, behaviour, "");
+    }
+
+    /** @param more further settings of {@code troupe.node} */
+    AgentHarness(Path folder, Behaviour behaviour, String more) {
+        settings = settings(folder, more);
         testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
         ManualTime time = ManualTime.get(testKit.system());
         HandTimer timer = new HandTimer();

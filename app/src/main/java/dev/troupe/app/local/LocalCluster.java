@@ -287,6 +287,7 @@ public final class LocalCluster {
         });
         ControlGroups.removeTree(Path.of(NodeConfiguration.cgroupRoot(cluster)));
         cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).stop());
+        ControlGroups.removeTree(Path.of(NodeConfiguration.nodesCgroup(cluster)));
         if (!cluster.isolated()) {
             new LocalNat(cluster, underlay).remove();
         }

@@ -129,7 +129,9 @@ public final class LocalDatabase {
                 directory.pki().resolve("ca.crt"),
                 underlay.namespaceFile(host));
         try {
-            return EmbeddedPostgres.startExposed(settings(), exposure).address();
+            EmbeddedPostgres server = EmbeddedPostgres.startExposed(settings(), exposure);
+            ProcessHandle.of(server.pid()).ifPresent(process -> NodeConfiguration.prefer(cluster, process));
+            return server.address();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the database: " + Failures.text(e), e);
         }

@@ -3,6 +3,7 @@ package dev.troupe.app.local;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.local.ClusterState.NodeState;
+import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.DatabaseAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,6 +50,16 @@ final class NodeConfiguration {
     /** The parent of the control groups of all nodes' pods. */
     static String cgroupRoot(ClusterState cluster) {
         return "/troupe-" + cluster.id();
+    }
+
+    /** The control group of all nodes' own processes and of their database. */
+    static String nodesCgroup(ClusterState cluster) {
+        return cgroupRoot(cluster) + "-nodes";
+    }
+
+    /** Gives a process of the cluster's own, and all that it starts, more weight than pods have. */
+    static void prefer(ClusterState cluster, ProcessHandle process) {
+        new NodeCgroup(Path.of("/sys/fs/cgroup"), nodesCgroup(cluster)).add(process);
     }
 
     /** The folder where a node's agent lists the exclusive pods that may run on it. */

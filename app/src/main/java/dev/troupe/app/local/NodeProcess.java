@@ -98,6 +98,7 @@ final class NodeProcess {
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .directory(directory.node(node.name()).toFile())
                     .start();
+            NodeConfiguration.prefer(cluster, process.toHandle());
             long end = System.nanoTime() + SPAWN.toNanos();
             while (!Files.exists(directory.pidFile(node.name()))) {
                 if (System.nanoTime() > end || !process.isAlive()) {

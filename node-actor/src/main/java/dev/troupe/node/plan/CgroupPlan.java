@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +106,16 @@ public final class CgroupPlan {
                 victims.unified());
     }
 
-    static long shares(long milliCpu) {
+    /** What the Burstable pods among these request together, in thousandths of a core. */
+    public static long burstableMilliCpu(Collection<Pod> pods) {
+        return pods.stream()
+                .filter(pod -> qosClass(pod).equals("Burstable"))
+                .mapToLong(pod -> Quantities.podRequest(pod, Quantities.CPU))
+                .sum();
+    }
+
+    /** The weight of a request in cgroup v1. */
+    public static long shares(long milliCpu) {
         return Math.clamp(milliCpu * SHARES_PER_CPU / 1000, MIN_SHARES, MAX_SHARES);
     }
 
@@ -114,6 +124,9 @@ public final class CgroupPlan {
     }
 
     private static int oomScore(Pod pod, Container container, long nodeMemoryBytes) {
+        if ("system-node-critical".equals(pod.getSpec().getPriorityClassName())) {
+            return GUARANTEED_OOM_SCORE;
+        }
         return switch (qosClass(pod)) {
             case "Guaranteed" -> GUARANTEED_OOM_SCORE;
             case "BestEffort" -> BEST_EFFORT_OOM_SCORE;

@@ -142,16 +142,24 @@ public final class PodCgroups {
         }
     }
 
-    private void createUnified(String path, LinuxResources limits) throws IOException {
+    /** Creates a group of cgroup v2 and those above it, with the controllers that pods need. */
+    static Path createUnified(Path mount, String path) throws IOException {
         Path group = mount;
         for (Path part : Path.of(path.substring(1))) {
             enable(group, CONTROLLERS);
-            group = group.resolve(part);
-            if (!Files.isDirectory(group)) {
-                Files.createDirectory(group);
-            }
+            group = Files.createDirectories(group.resolve(part));
         }
-        write(group, "cpu.weight", Long.toString(1 + (limits.cpuShares() - 2) * 9999 / 262_142));
+        return group;
+    }
+
+    /** The weight of cgroup v2 for shares of cgroup v1. */
+    static String weight(long shares) {
+        return Long.toString(1 + (shares - 2) * 9999 / 262_142);
+    }
+
+    private void createUnified(String path, LinuxResources limits) throws IOException {
+        Path group = createUnified(mount, path);
+        write(group, "cpu.weight", weight(limits.cpuShares()));
         if (limits.cpuQuotaMicros() > 0) {
             write(group, "cpu.max", limits.cpuQuotaMicros() + " " + limits.cpuPeriodMicros());
         }
@@ -193,7 +201,7 @@ public final class PodCgroups {
         }
     }
 
-    private static void write(Path group, String file, String value) throws IOException {
+    static void write(Path group, String file, String value) throws IOException {
         Path target = group.resolve(file);
         if (Files.exists(target)) {
             Files.writeString(target, value);

@@ -36,6 +36,18 @@ public final class ControlGroupReader {
         }
     }
 
+    /** The memory of a group and all groups within it that the kernel cannot easily take back; 0 if it is unknown. */
+    public long workingSetBytes(String group) {
+        String relative = group.substring(1);
+        Path folder = (unified ? mount : mount.resolve("memory")).resolve(relative);
+        try {
+            return number(folder.resolve(unified ? "memory.current" : "memory.usage_in_bytes"))
+                    - Fields.read(folder.resolve("memory.stat")).get(unified ? "inactive_file" : "total_inactive_file");
+        } catch (IOException | NumberFormatException e) {
+            return 0;
+        }
+    }
+
     /** The number of processes and threads in a group and all groups within it; 0 if it is unknown. */
     public long processes(String group) {
         try {

@@ -304,6 +304,15 @@ class ContainerPlanTest {
     }
 
     @Test
+    void podsThatTheNodeNeedsAreKilledLastWhateverTheyRequest() {
+        String priority = "\"priorityClassName\":\"system-%s-critical\"";
+        assertThat(config("", priority.formatted("node"), null).resources().oomScoreAdj())
+                .isEqualTo(-997);
+        assertThat(config("", priority.formatted("cluster"), null).resources().oomScoreAdj())
+                .isEqualTo(1000);
+    }
+
+    @Test
     void saysThatTheRuntimeCannotMakeAllBelowAMountReadOnly() {
         String mount = "\"volumeMounts\":[{\"name\":\"data\",\"mountPath\":\"/d\",\"readOnly\":true,"
                 + "\"recursiveReadOnly\":\"%s\"}]";

@@ -1,0 +1,71 @@
+package dev.troupe.node;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.node.port.RuntimeEvent;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The sources of news that an agent follows until it stops. Confined to the agent; the listeners run on any thread. */
+final class AgentSubscriptions {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentSubscriptions.class);
+
+    private final NodeAgent.Parts parts;
+    private final List<AutoCloseable> open = new ArrayList<>();
+
+    AgentSubscriptions(NodeAgent.Parts parts) {
+        this.parts = parts;
+    }
+
+    /** The pods that are bound to this node. */
+    FeedFilter ours() {
+        return FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
+    }
+
+    void followExits(Consumer<RuntimeEvent> listener) {
+        open.add(parts.runtime().exits(listener));
+    }
+
+    /** Reports later changes of the ConfigMaps and Secrets that pods of this node read. */
+    void followReferences(PodIndex index, Consumer<ResourceKey> listener) {
+        for (String resource : List.of(Resources.CONFIG_MAPS, Resources.SECRETS)) {
+            open.add(parts.feed()
+                    .subscribe(FeedFilter.of(resource), parts.feed().head(), change -> {
+                        if (index.isRead(change.object().key())) {
+                            listener.accept(change.object().key());
+                        }
+                    }));
+        }
+    }
+
+    /** Reports the present pods of this node, then {@code synced}, and then their changes. */
+    void followPods(Consumer<Change> listener, Runnable synced) {
+        open.add(parts.feed().subscribe(ours(), 0, new ChangeFeed.Subscriber() {
+            @Override
+            public void changed(Change change) {
+                listener.accept(change);
+            }
+
+            @Override
+            public void synced(long revision) {
+                synced.run();
+            }
+        }));
+    }
+
+    void close() {
+        for (AutoCloseable subscription : open) {
+            try {
+                subscription.close();
+            } catch (Exception e) {
+                LOG.debug("closing a subscription", e);
+            }
+        }
+    }
+}

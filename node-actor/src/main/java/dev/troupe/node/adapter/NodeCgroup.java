@@ -1,0 +1,92 @@
+package dev.troupe.node.adapter;
+
+import dev.troupe.api.Failures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A control group for the own processes of nodes that no service manager runs. It has five times the usual weight for
+ * CPU and I/O, as troupe.service has. Weights count only between siblings, so it lies at the top, beside the pods' root.
+ */
+public final class NodeCgroup {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCgroup.class);
+
+    /** A kernel has the files of those I/O schedulers that it was built with. */
+    private static final Map<String, String> WEIGHTS = Map.of(
+            "cpu.weight", "500",
+            "cpu.shares", "5120",
+            "io.weight", "default 500",
+            "io.bfq.weight", "500",
+            "blkio.bfq.weight", "500",
+            "blkio.weight", "1000");
+
+    private final Path mount;
+    private final String name;
+
+    /**
+     * @param mount where the cgroup file systems are, usually /sys/fs/cgroup
+     * @param path as {@code /troupe-1-nodes}
+     */
+    public NodeCgroup(Path mount, String path) {
+        this.mount = mount;
+        this.name = path.substring(1);
+    }
+
+    /** Moves a process and its descendants into the group. Where the host refuses that, they run as they are. */
+    public void add(ProcessHandle process) {
+        try {
+            for (Path group : create()) {
+                // The parent first: children that it starts from then on are born in the group.
+                move(process, group);
+                for (ProcessHandle descendant : process.descendants().toList()) {
+                    move(descendant, group);
+                }
+            }
+        } catch (IOException e) {
+            LOG.info("cannot give process {} more weight than pods: {}", process.pid(), Failures.text(e));
+        }
+    }
+
+    private List<Path> create() throws IOException {
+        List<Path> groups = new ArrayList<>();
+        Path controllers = mount.resolve("cgroup.controllers");
+        if (Files.exists(controllers)) {
+            for (String controller : Files.readString(controllers).strip().split(" ", -1)) {
+                if (controller.equals("cpu") || controller.equals("io")) {
+                    Files.writeString(mount.resolve("cgroup.subtree_control"), "+" + controller);
+                }
+            }
+            groups.add(Files.createDirectories(mount.resolve(name)));
+        } else {
+            for (String controller : List.of("cpu", "blkio")) {
+                if (Files.isDirectory(mount.resolve(controller))) {
+                    groups.add(Files.createDirectories(mount.resolve(controller).resolve(name)));
+                }
+            }
+        }
+        for (Path group : groups) {
+            for (Map.Entry<String, String> weight : WEIGHTS.entrySet()) {
+                if (Files.exists(group.resolve(weight.getKey()))) {
+                    Files.writeString(group.resolve(weight.getKey()), weight.getValue());
+                }
+            }
+        }
+        return groups;
+    }
+
+    private static void move(ProcessHandle process, Path group) throws IOException {
+        try {
+            Files.writeString(group.resolve("cgroup.procs"), Long.toString(process.pid()));
+        } catch (IOException e) {
+            if (process.isAlive()) {
+                throw e;
+            }
+        }
+    }
+}
