@@ -13,6 +13,7 @@ import dev.troupe.persistence.feed.RevisionListener;
 import dev.troupe.persistence.history.CompactionTimer;
 import dev.troupe.persistence.history.JournalHistory;
 import dev.troupe.persistence.history.SecretSweeper;
+import dev.troupe.persistence.history.SequenceRepair;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.DirectJournal;
 import dev.troupe.persistence.journal.JournalReader;
@@ -75,6 +76,7 @@ public final class Persistence implements Extension {
         this.readers = readers(settings.connections());
         this.cipher = cipher(database, settings);
         this.reader = new JournalReader(database, cipher);
+        new SequenceRepair(database, reader, cipher).run();
         LatestEntries lastRows = new LatestEntries();
         this.feed = new JournalFeed(reader, lastRows, settings.feed(), readers);
         feed.start(settings.loadRows());

@@ -17,7 +17,7 @@ import org.flywaydb.core.Flyway;
  */
 public final class Migrations {
     /** The version of the newest file under {@code migrations/}; a test compares. */
-    static final int NEWEST = 7;
+    static final int NEWEST = 8;
 
     /** Versions of Troupe that know this schema can run beside this one. */
     static final int OLDEST_BESIDE = 6;

@@ -65,6 +65,13 @@ final class Compactor {
         } // closing the connection releases the lock
     }
 
+    /** Waits until no compaction runs, and lets none begin before the caller's transaction ends. */
+    static void exclude(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT pg_advisory_xact_lock(" + LOCK + ")");
+        }
+    }
+
     private static boolean lock(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("SELECT pg_try_advisory_lock(" + LOCK + ")");
                 ResultSet result = statement.executeQuery()) {

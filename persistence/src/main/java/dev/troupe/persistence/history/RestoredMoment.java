@@ -18,10 +18,14 @@ import java.util.List;
 
 /** Takes a restored journal back to a moment in its history. */
 final class RestoredMoment {
-    /** Secrets that existed then, and whose content was removed from history when they were deleted. */
+    /**
+     * Secrets that existed then, and whose content was removed from history when they were deleted. Until the
+     * {@link SequenceRepair} at the next start, the last row of a name may not have its highest number.
+     */
     private static final String ERASED = "SELECT * FROM (SELECT DISTINCT ON (persistence_id) persistence_id,"
-            + " sequence_number, event_ser_manifest, event_payload FROM event_journal"
-            + " WHERE starts_with(persistence_id, 'secrets/') ORDER BY persistence_id, sequence_number DESC) last"
+            + " max(sequence_number) OVER (PARTITION BY persistence_id) AS sequence_number,"
+            + " event_ser_manifest, event_payload FROM event_journal"
+            + " WHERE starts_with(persistence_id, 'secrets/') ORDER BY persistence_id, ordering DESC) last"
             + " WHERE event_ser_manifest = '" + EntryCodec.ERASED
             + "' AND substring(event_payload FROM 1 FOR 1) <> 'D'::bytea";
 

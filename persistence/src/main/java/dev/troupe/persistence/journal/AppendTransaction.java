@@ -25,9 +25,6 @@ final class AppendTransaction implements AutoCloseable {
     /** The notification channel; the payload is the new head. */
     static final String CHANNEL = "troupe_head";
 
-    /** An arbitrary number that nothing else uses in this database: "TROUPE" in ASCII. */
-    static final long LOCK = 0x54524F555045L;
-
     /**
      * A node that is suspended while it holds the lock would block the writes of all nodes; the server ends its
      * transaction after this time. A running node needs less than a millisecond between its statements. The
@@ -74,7 +71,7 @@ final class AppendTransaction implements AutoCloseable {
             this.keyExists = UNIQUE_VIOLATION.equals(why.getSQLState());
         }
 
-        /** Whether another incarnation has written the row's sequence number. */
+        /** Whether the row's sequence number is not the next one of its name. */
         boolean keyExists() {
             return keyExists;
         }
@@ -148,7 +145,7 @@ final class AppendTransaction implements AutoCloseable {
                 statement.execute("SET idle_in_transaction_session_timeout = " + MAX_PAUSE_MILLIS);
             }
             open.setAutoCommit(false);
-            lock = open.prepareStatement("SELECT pg_advisory_xact_lock(" + LOCK + ")");
+            lock = open.prepareStatement(JournalLock.TAKE);
             insert = open.prepareStatement(INSERT);
         }
         return open;

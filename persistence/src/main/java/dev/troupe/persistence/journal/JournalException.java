@@ -11,8 +11,8 @@ public abstract sealed class JournalException extends RuntimeException {
     }
 
     /**
-     * Another incarnation of the entity has written this sequence number: this one is stale and must recover. Nothing
-     * of the refused write is stored.
+     * The sequence number is not the next one of its name: the entity is stale and must recover. Nothing of the refused
+     * write is stored.
      */
     public static final class Refused extends JournalException implements EntityJournal.Outdated {
         private static final long serialVersionUID = 1L;

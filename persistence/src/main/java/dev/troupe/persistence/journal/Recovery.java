@@ -15,7 +15,8 @@ import java.util.function.Supplier;
  * <p>Memory may be outdated in three cases, in which the answer waits: a write of an earlier incarnation on this node
  * is still queued; a write was refused or its outcome is unknown; or this node receives no notifications of new rows
  * although the database answers. In an outage only memory is available: entities stay readable, and unknown names are
- * treated as new but must not write. The journal's primary key prevents all remaining conflicts.
+ * treated as new but must not write. The database prevents all remaining conflicts: it accepts an entry only as the
+ * successor of its name's highest row.
  */
 public final class Recovery {
     private final LatestEntries lastRows;

@@ -17,6 +17,8 @@ import java.util.concurrent.ExecutionException;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ITDirectJournal {
     private static final ResourceKey KEY = new ResourceKey("configmaps", "default", "web");
@@ -56,6 +58,25 @@ class ITDirectJournal {
                 .withCauseInstanceOf(JournalException.Refused.class);
 
         assertThat(last()).isEqualTo(new LastEntry(1, first.object()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 5})
+    void acceptsOnlyTheSuccessorOfTheHighestRowAfterCompaction(long number) {
+        JournalEntry entry = ObjectEntity.put(KEY, null, Map.of(), "one");
+        for (int written = 1; written <= 3; written++) {
+            assertThat(journal.append(ObjectEntity.put(KEY, written == 1 ? null : entry, Map.of(), "v"), written))
+                    .succeedsWithin(PATIENCE);
+        }
+        assertThat(Persistence.get(kit.system()).history().compact(3).deleted()).isEqualTo(2);
+
+        assertThat(journal.append(entry, number))
+                .failsWithin(PATIENCE)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(JournalException.Refused.class);
+
+        assertThat(last().number()).isEqualTo(3);
+        assertThat(journal.append(entry, 4)).succeedsWithin(PATIENCE);
     }
 
     private LastEntry last() {

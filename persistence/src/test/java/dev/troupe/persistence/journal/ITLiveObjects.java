@@ -10,6 +10,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ class ITLiveObjects {
         }
         Random random = new Random(seed);
         TreeSet<String> live = new TreeSet<>();
+        Map<String, Integer> numbers = new HashMap<>();
         try (Connection connection = TestDatabase.connect(address);
                 Statement statement = connection.createStatement()) {
             long revision = 0;
@@ -46,8 +49,13 @@ class ITLiveObjects {
                     }
                     revision++;
                     rows.append(rows.isEmpty() ? "" : ", ")
-                            .append("(%1$d, '%2$s', %1$d, '', %3$d, '1', '%4$s')"
-                                    .formatted(revision, name, EntrySerializer.IDENTIFIER, deletes ? "D" : "U"));
+                            .append("(%d, '%s', %d, '', %d, '1', '%s')"
+                                    .formatted(
+                                            revision,
+                                            name,
+                                            numbers.merge(name, 1, Integer::sum),
+                                            EntrySerializer.IDENTIFIER,
+                                            deletes ? "D" : "U"));
                 }
                 statement.execute("INSERT INTO event_journal (ordering, persistence_id, sequence_number, writer,"
                         + " event_ser_id, event_ser_manifest, event_payload) VALUES " + rows);

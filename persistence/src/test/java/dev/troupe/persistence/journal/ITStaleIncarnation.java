@@ -74,7 +74,7 @@ class ITStaleIncarnation {
 
     private static void lock(Connection holder, String function) throws SQLException {
         try (Statement statement = holder.createStatement()) {
-            statement.execute("SELECT " + function + "(" + AppendTransaction.LOCK + ")");
+            statement.execute("SELECT " + function + "(" + JournalLock.KEY + ")");
         }
     }
 

@@ -33,6 +33,6 @@ public interface EntityJournal {
      */
     record LastEntry(long number, @Nullable StoredObject object) {}
 
-    /** A failure of an append that has stored nothing, because the object has an entry with this number. */
+    /** A failure of an append that has stored nothing, because its number does not follow the object's last one. */
     interface Outdated {}
 }
