@@ -34,6 +34,11 @@ public record NodeDirectories(Path config, Path data, Path run) {
         return data.resolve("containerd");
     }
 
+    /** The agent's state folder, with the volumes. */
+    public Path pods() {
+        return data.resolve("pods");
+    }
+
     /** Keys and certificates. */
     public Path pki() {
         return config.resolve("pki");

@@ -80,7 +80,7 @@ public final class Reset {
                         .resolve());
             }
         }
-        LinuxStorage.release(layout.data());
+        LinuxStorage.release(layout.pods());
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
     }
 
@@ -92,12 +92,12 @@ public final class Reset {
             new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).purge();
         }
         for (Path path : remains()) {
-            FileTrees.delete(path);
+            FileTrees.deleteOrEmpty(path);
         }
         // A folder that others use too keeps their files.
         for (Path folder : List.of(layout.config(), layout.run())) {
             if (isEmptyFolder(folder)) {
-                Files.delete(folder);
+                FileTrees.deleteOrEmpty(folder);
             }
         }
     }

@@ -66,6 +66,11 @@ public record ClusterDirectory(Path root) {
         return (fits ? root : elsewhere(id())).resolve(name);
     }
 
+    /** The state folder of a node's agent, with the volumes. */
+    public Path pods(String name) {
+        return data(name).resolve("pods");
+    }
+
     /** The folder for nodes' data that cannot be in the cluster's directory. */
     static Path elsewhere(String id) {
         return Path.of("/var/lib/troupe", id);

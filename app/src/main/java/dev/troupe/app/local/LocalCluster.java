@@ -364,9 +364,9 @@ public final class LocalCluster {
 
     static void deleteTree(Path root) {
         try {
-            FileTrees.delete(root);
+            FileTrees.deleteOrEmpty(root);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + root, e);
+            throw new UncheckedIOException("cannot remove " + root + ": " + Failures.text(e), e);
         }
     }
 }

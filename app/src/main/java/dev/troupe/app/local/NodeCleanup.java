@@ -58,7 +58,7 @@ final class NodeCleanup {
             if (cluster.runtime().equals("containerd") && Files.exists(containerd())) {
                 new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).stopWithContainers();
             }
-            LinuxStorage.release(directory.data(node.name()));
+            LinuxStorage.release(directory.pods(node.name()));
             EmbeddedPostgres.stopRunning(database());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot stop the remaining processes of " + node.name(), e);

@@ -87,7 +87,7 @@ final class NodeConfiguration {
         settings.put("troupe.node.name", node.name());
         settings.put("troupe.node.addresses", List.of(node.address()));
         settings.put("troupe.node.roles", node.worker() ? List.of() : List.of("control-plane"));
-        settings.put("troupe.node.state-directory", data.resolve("pods").toString());
+        settings.put("troupe.node.state-directory", directory.pods(node.name()).toString());
         settings.put("troupe.node.log-directory", data.resolve("logs").toString());
         settings.put("troupe.node.cgroup-root", cgroupRoot(cluster));
         settings.putAll(SHARED_DISK);

@@ -1,5 +1,6 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Subprocess;
@@ -108,22 +109,24 @@ final class ContainerdCleanup {
         }
     }
 
-    /** Mount points under {@code folder} in the order in which they were made. */
+    /** Mount points under {@code folder} in the order in which they were made. One on the folder is the administrator's. */
     static List<String> mountsUnder(Path folder) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/self/mountinfo"))) {
-            return lines.map(line -> line.split(" ")[4].replace("\\040", " "))
-                    .filter(mount -> Path.of(mount).startsWith(folder))
+        try {
+            return MountPoint.below(folder).stream()
+                    .map(MountPoint::path)
+                    .filter(mount -> !mount.equals(folder))
+                    .map(Path::toString)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Deletes a folder with its content, on its own file system only. Unmount first. */
+    /** Deletes a folder with its content, or nothing if something is mounted in it. */
     static void delete(Path folder) throws IOException {
         if (!mountsUnder(folder).isEmpty()) {
             throw new IOException("something is still mounted under " + folder + ": " + mountsUnder(folder));
         }
-        FileTrees.delete(folder);
+        FileTrees.deleteOrEmpty(folder);
     }
 }

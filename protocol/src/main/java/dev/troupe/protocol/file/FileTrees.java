@@ -1,5 +1,9 @@
 package dev.troupe.protocol.file;
 
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.nio.file.FileSystemException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -34,35 +38,52 @@ public final class FileTrees {
 
     /**
      * Deletes a file, or a directory with its content. Succeeds if files are missing or other processes delete them
-     * meanwhile. Unmount everything below {@code root} first: the content of mounts would be deleted too.
+     * meanwhile.
+     *
+     * <p>It never enters a mount. A directory is entered only after the kernel has refused to remove it because it is not
+     * empty; for a mount point the kernel says "busy" instead. Unlike a comparison of devices or of paths, this also holds for
+     * a bind mount of the same file system, and for one that is reached through a link.
+     *
+     * @throws IOException at the first file that cannot be deleted, for example a mount point
      */
     public static void delete(Path root) throws IOException {
-        if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
-            return;
+        try {
+            Files.deleteIfExists(root);
+        } catch (DirectoryNotEmptyException notEmpty) {
+            deleteContent(root);
+            Files.deleteIfExists(root);
+        } catch (FileSystemException e) {
+            throw isMountPoint(root) ? new IOException("something is mounted on " + root + "; unmount it first", e) : e;
         }
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
-            }
+    }
 
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw failure;
-            }
+    /**
+     * As {@link #delete}, for a folder that an administrator may have given a disk of its own: that is emptied, and stays
+     * mounted.
+     */
+    public static void deleteOrEmpty(Path root) throws IOException {
+        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS) && isMountPoint(root)) {
+            deleteContent(root);
+        } else {
+            delete(root);
+        }
+    }
 
-            @Override
-            public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure) throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
-                Files.deleteIfExists(folder);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+    private static boolean isMountPoint(Path path) throws IOException {
+        return MountPoint.below(path).stream().anyMatch(mount -> mount.path().equals(path));
+    }
+
+    private static void deleteContent(Path folder) throws IOException {
+        List<Path> content;
+        try (Stream<Path> files = Files.list(folder)) {
+            content = files.toList();
+        } catch (NoSuchFileException deletedMeanwhile) {
+            return;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        for (Path file : content) {
+            delete(file);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.protocol.file.MountPoint;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -110,7 +111,7 @@ public final class LinuxMounts implements Mounts {
 
     @Override
     public void unmount(Path target) throws IOException {
-        for (MountPoint mount : MountPoint.all()) {
+        for (MountPoint mount : MountPoint.below(target)) {
             if (mount.isNetwork() && mount.path().equals(target)) {
                 unmountNetwork(mount.source(), target);
                 return;
@@ -135,9 +136,8 @@ public final class LinuxMounts implements Mounts {
 
     @Override
     public List<Path> below(Path root) throws IOException {
-        return MountPoint.all().stream()
+        return MountPoint.below(root).stream()
                 .map(MountPoint::path)
-                .filter(point -> point.startsWith(root))
                 .sorted(Comparator.comparingInt(Path::getNameCount).reversed())
                 .toList();
     }

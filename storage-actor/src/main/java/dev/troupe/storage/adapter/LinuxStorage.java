@@ -13,11 +13,16 @@ public final class LinuxStorage {
         return new HostStorage(new LinuxMounts(), new LoopImages());
     }
 
-    /** Removes all mounts and block devices of files below a folder, for a node that will not continue. */
+    /**
+     * Removes all mounts and block devices of files below a folder, for a node that will not continue. A mount on the
+     * folder itself is the administrator's, and stays.
+     */
     public static void release(Path folder) throws IOException {
         LinuxMounts mounts = new LinuxMounts();
         for (Path mount : mounts.below(folder)) {
-            mounts.unmount(mount);
+            if (!mount.equals(folder)) {
+ mounts.unmount(mount);
+}
         }
         LoopImages.detachBelow(folder);
     }

@@ -16,6 +16,19 @@ final class VolumeReclaimer {
     private static final String FAILED = "Failed";
     private static final List<String> RECYCLED = List.of("hostPath", "nfs");
 
+    /**
+     * Empties the folder $1, but no mount in it. The table of mounts shows bind mounts, and -xdev stops at other file systems
+     * of an NFS server, which are mounted when they are entered. Some builds of busybox have no -delete.
+     */
+    static final String EMPTY = """
+            while read -r _ _ _ _ mount _; do
+              case $mount in "$1"/*) echo "something is mounted on $mount" >&2; exit 1 ;; esac
+            done </proc/self/mountinfo
+            find "$1" -xdev -mindepth 1 ! -type d -exec rm -f {} + &&
+              find "$1" -xdev -mindepth 1 -depth -type d -exec rmdir {} +""";
+
+    static final String DELETE = "[ -e \"$1\" ] || exit 0\n" + EMPTY + " && rmdir \"$1\"";
+
     private final BindingWriter writer;
     private final HelperPods helpers;
 
@@ -45,9 +58,7 @@ final class VolumeReclaimer {
         if (type.isEmpty()) {
             return writer.failed(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
         }
-        // Some builds of busybox have no -delete.
-        List<String> command =
-                List.of("find", "/files", "-mindepth", "1", "-maxdepth", "1", "-exec", "rm", "-rf", "{}", "+");
+        List<String> command = List.of("sh", "-c", EMPTY, "sh", "/files");
         return helpers.run(
                 HelperPods.pod(
                         HelperPods.Task.RECYCLE,
@@ -88,7 +99,7 @@ final class VolumeReclaimer {
         String share = path.substring(0, path.length() - ending.length());
         ObjectNode parent =
                 Json.object().put("server", Json.text(source, "server")).put("path", share.isEmpty() ? "/" : share);
-        List<String> command = List.of("rm", "-rf", "/files" + ending);
+        List<String> command = List.of("sh", "-c", DELETE, "sh", "/files" + ending);
         return helpers.run(
                 HelperPods.pod(
                         HelperPods.Task.DELETE, volume.name(), "nfs", parent, MissingNode.getInstance(), command),

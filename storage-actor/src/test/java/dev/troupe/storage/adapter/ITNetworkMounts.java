@@ -1,5 +1,6 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.protocol.file.MountPoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -152,7 +152,7 @@ class VolumeProvisionerTest {
         cluster.remove(claim);
         ResourceKey deleter = awaitPod();
         assertThat(Json.texts(now(deleter).at("/spec/containers/0/command")))
-                .containsExactly("rm", "-rf", "/files/" + name);
+                .containsExactly("sh", "-c", VolumeReclaimer.DELETE, "sh", "/files/" + name);
         assertThat(now(deleter).at("/spec/volumes/0/nfs/path").asText()).isEqualTo("/export");
         end(deleter, "Succeeded");
         await().untilAsserted(() ->

@@ -1,0 +1,50 @@
+package dev.troupe.storage.binder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.protocol.process.Subprocess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts of the pods that recycle and delete volumes, in the shell of their image. */
+class ITReclaimScripts {
+    private static Subprocess.Result run(String script, Path folder) throws IOException {
+        return Subprocess.run("busybox", "sh", "-c", script, "sh", folder.toString());
+    }
+
+    @Test
+    void emptyAndDeleteAFolder(@TempDir Path folder) throws IOException {
+        Path volume = folder.resolve("volume");
+        Files.createFile(Files.createDirectories(volume.resolve(".a/b c")).resolve("file"));
+        Path other = Files.createFile(folder.resolve("other"));
+        Files.createSymbolicLink(volume.resolve("link"), folder);
+
+        assertThat(run(VolumeReclaimer.EMPTY, volume).exitCode()).isZero();
+        assertThat(volume).isEmptyDirectory();
+        assertThat(run(VolumeReclaimer.DELETE, volume).exitCode()).isZero();
+        assertThat(volume).doesNotExist();
+        assertThat(run(VolumeReclaimer.DELETE, volume).exitCode()).as("again").isZero();
+        assertThat(other).exists();
+    }
+
+    @Test
+    void refuseAFolderWithAMount(@TempDir Path temporary) throws IOException {
+        Path folder = temporary.toRealPath();
+        Path other = Files.createDirectory(folder.resolve("other"));
+        Path orders = Files.createFile(other.resolve("orders"));
+        Path mount = Files.createDirectories(folder.resolve("volume/part"));
+        Subprocess.output("mount", "--bind", other.toString(), mount.toString());
+        try {
+            Subprocess.Result result = run(VolumeReclaimer.EMPTY, folder.resolve("volume"));
+
+            assertThat(result.ok()).isFalse();
+            assertThat(result.said()).isEqualTo("something is mounted on " + mount);
+            assertThat(orders).exists();
+        } finally {
+            Subprocess.output("umount", mount.toString());
+        }
+    }
+}
