@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,12 @@ public final class LoopImages implements VolumeImages {
     private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** Their time grows with the size and the number of files, and a tool that is killed may leave a damaged file system. */
+    private static final Duration NO_LIMIT = Duration.ofMillis(Long.MAX_VALUE);
+
+    /** The bits of e2fsck's exit code which say that it has corrected errors. All others mean a failure. */
+    private static final int CORRECTED = 1 | 2;
 
     /** Whether this machine has loop devices and the programs. */
     public static boolean areSupported() {
@@ -71,38 +78,49 @@ public final class LoopImages implements VolumeImages {
     /** Without the folder lost+found, because some databases refuse a folder that is not empty. fsck creates it again. */
     @Override
     public void format(Path image) throws IOException {
-        Subprocess.output("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
-        Subprocess.output(List.of("debugfs", "-w", "-R", "rmdir lost+found", image.toString()), "");
+        runToEnd("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+        runToEnd("debugfs", "-w", "-R", "rmdir lost+found", image.toString());
     }
 
     /** The kernel removes the loop device with the mount. Space of deleted files returns to the machine. */
     @Override
     public void mount(Path image, Path target) throws IOException {
-        Subprocess.output("mount", "-t", "ext4", "-o", "loop,discard", image.toString(), target.toString());
+        runToEnd("mount", "-t", "ext4", "-o", "loop,discard", image.toString(), target.toString());
     }
 
     @Override
     public void mountDevice(Path device, Path target, String type) throws IOException {
         Subprocess.Result probe = Subprocess.run("blkid", "--probe", device.toString());
         if (probe.exitCode() == NOTHING_FOUND) {
-            Subprocess.output("mkfs", "-t", type, device.toString());
+            runToEnd("mkfs", "-t", type, device.toString());
         } else if (!probe.ok()) {
             throw new IOException("cannot recognize the content of " + device + ": " + probe.said());
         }
-        Subprocess.output("mount", device.toString(), target.toString());
+        runToEnd("mount", device.toString(), target.toString());
     }
 
     @Override
     public void growFileSystem(Path image) throws IOException {
         Optional<Path> device = device(image);
         if (device.isPresent() && isMounted(device.get())) {
-            Subprocess.output("resize2fs", device.get().toString());
+            runToEnd("resize2fs", device.get().toString());
             return;
         }
         awaitRelease(image);
-        // Its exit code is 1 if it has corrected something.
-        Subprocess.run("e2fsck", "-f", "-p", image.toString());
-        Subprocess.output("resize2fs", image.toString());
+        Subprocess.Result check = Subprocess.run(List.of("e2fsck", "-f", "-p", image.toString()), "", NO_LIMIT);
+        if ((check.exitCode() & ~CORRECTED) != 0) {
+            throw new IOException("cannot enlarge " + image + ": e2fsck ended with exit code " + check.exitCode() + ": "
+                    + check.said());
+        }
+        runToEnd("resize2fs", image.toString());
+    }
+
+    /** Runs a program that changes a file system. Mounting does so too: it replays the journal. */
+    private static void runToEnd(String... command) throws IOException {
+        Subprocess.Result result = Subprocess.run(List.of(command), "", NO_LIMIT);
+        if (!result.ok()) {
+            throw new IOException(String.join(" ", command) + " failed: " + result.said());
+        }
     }
 
     private static boolean isMounted(Path device) throws IOException {
