@@ -1,11 +1,8 @@
 package dev.troupe.pki;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
@@ -14,6 +11,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -38,8 +36,21 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
         return Pem.of("PRIVATE KEY", key.getEncoded());
     }
 
+    /** Whether both files exist and have content. A power failure may have left them empty. */
+    static boolean isStored(Path certificateFile, Path keyFile) throws IOException {
+        return Files.exists(certificateFile)
+                && Files.exists(keyFile)
+                && Files.size(certificateFile) > 0
+                && Files.size(keyFile) > 0;
+    }
+
     /** Reads the files written by {@link #write}. */
     public static Identity read(Path certificateFile, Path keyFile) throws IOException {
+        for (Path file : List.of(certificateFile, keyFile)) {
+            if (Files.size(file) == 0) {
+                throw new IOException(file + " is empty, perhaps after a power failure; restore it from a copy");
+            }
+        }
         try {
             return parse(Files.readString(certificateFile), Files.readString(keyFile));
         } catch (IllegalArgumentException e) {
@@ -105,25 +116,9 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
                 "cannot use the certificate of " + certificate.getSubjectX500Principal(), cause);
     }
 
-    /** Writes both as PEM, the certificate last, each file atomically; only the owner can read the key. */
+    /** Writes both as PEM, the certificate last, each file atomically and durably; only the owner can read the key. */
     public void write(Path certificateFile, Path keyFile) throws IOException {
-        SecretFile.write(keyFile, keyPem());
-        Path next = certificateFile.resolveSibling(certificateFile.getFileName() + ".new");
-        Files.writeString(next, certificatePem());
-        Files.move(next, certificateFile, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Writes files with secrets: atomically, and never readable for others, not even during the write. */
-    public static final class SecretFile {
-        private SecretFile() {}
-
-        public static void write(Path file, String text) throws IOException {
-            Path temporary = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(temporary);
-            Files.createFile(
-                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(temporary, text, StandardCharsets.UTF_8);
-            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        }
+        PemFiles.write(keyFile, PemFiles.PRIVATE, keyPem());
+        PemFiles.write(certificateFile, PemFiles.READABLE, certificatePem());
     }
 }

@@ -64,7 +64,8 @@ public final class Kubeconfig {
 
     /** Writes the file, readable only for its owner. */
     public static void write(Path file, String cluster, String server, Pki pki) throws IOException {
-        Identity.SecretFile.write(file, text(cluster, server, pki.authority().self(), pki.admin()));
+        PemFiles.write(
+                file, PemFiles.PRIVATE, text(cluster, server, pki.authority().self(), pki.admin()));
     }
 
     /**
@@ -90,7 +91,7 @@ public final class Kubeconfig {
         }
         Path target = file.toRealPath();
         UserPrincipal owner = Files.getOwner(target);
-        Identity.SecretFile.write(target, renewed);
+        PemFiles.write(target, PemFiles.PRIVATE, renewed);
         if (!Files.getOwner(target).equals(owner)) {
             Files.setOwner(target, owner);
         }

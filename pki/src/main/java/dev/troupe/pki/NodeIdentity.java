@@ -62,13 +62,13 @@ public final class NodeIdentity {
     public static Identity open(
             Path directory, CertificateAuthority authority, String name, List<String> addresses, Role role, Instant now)
             throws IOException {
-        Files.createDirectories(directory);
+        PemFiles.createDirectories(directory);
         Path certificate = directory.resolve("node.crt");
         Path key = directory.resolve("node.key");
         writeAuthority(directory.resolve("ca.crt"), authority.self().certificatePem());
         String user = USER_PREFIX + name;
         List<String> names = joined(name, addresses);
-        if (Files.exists(certificate) && Files.exists(key)) {
+        if (Identity.isStored(certificate, key)) {
             Identity existing = Identity.read(certificate, key);
             if (isFor(existing.certificate(), user, role, names)
                     && !RotationDeadline.isDue(existing.certificate(), now)
@@ -106,7 +106,7 @@ public final class NodeIdentity {
 
     private static void writeAuthority(Path file, String pem) throws IOException {
         if (!Files.exists(file) || !Files.readString(file).equals(pem)) {
-            Files.writeString(file, pem);
+            PemFiles.write(file, PemFiles.READABLE, pem);
         }
     }
 

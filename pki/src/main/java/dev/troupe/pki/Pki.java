@@ -59,7 +59,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
      */
     public static Pki open(Path directory, Collection<String> addresses, Collection<String> names, Instant now)
             throws IOException {
-        Files.createDirectories(directory);
+        PemFiles.createDirectories(directory);
         CertificateAuthority authority = authority(directory, now);
         IdentityFile[] opened = new IdentityFile[2];
         alone(directory, () -> {
@@ -115,7 +115,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
         Path certificate = directory.resolve(name + ".crt");
         Path key = directory.resolve(name + ".key");
         Identity before = null;
-        if (Files.exists(certificate) && Files.exists(key)) {
+        if (Identity.isStored(certificate, key)) {
             Identity read = Identity.read(certificate, key);
             before = NodeIdentity.isPair(read) ? read : null;
         }

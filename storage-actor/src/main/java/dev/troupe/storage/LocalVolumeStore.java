@@ -1,5 +1,6 @@
 package dev.troupe.storage;
 
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.storage.plan.VolumeSpec;
@@ -9,7 +10,6 @@ import dev.troupe.storage.port.VolumeImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,7 +63,7 @@ final class LocalVolumeStore {
         try (Held _ = hold(name)) {
             setPolicy(name, volume.policy());
             if (volume.isBlock()) {
-                Files.createDirectories(images);
+                DurableFiles.createDirectories(images);
                 files.resize(images.resolve(name), volume.sizeBytes());
                 return files.attach(images.resolve(name));
             }
@@ -92,10 +92,8 @@ final class LocalVolumeStore {
     /** Keeps what is to happen to the volume's content when its PersistentVolume is gone. */
     void setPolicy(String name, String policy) throws IOException {
         if (!policy(name).equals(policy)) {
-            Files.createDirectories(policies);
-            Path draft = policies.resolve(name + ".new");
-            Files.writeString(draft, policy);
-            Files.move(draft, policies.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.createDirectories(policies);
+            DurableFiles.write(policies.resolve(name), DurableFiles.Access.PRIVATE, policy);
         }
     }
 
@@ -107,7 +105,7 @@ final class LocalVolumeStore {
 
     private static void create(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
+            DurableFiles.createDirectories(folder);
             VolumeOwnership.setMode(folder, EVERYBODY);
         }
     }
@@ -131,13 +129,13 @@ final class LocalVolumeStore {
             }
             // It gets its name when it is complete.
             Path draft = image.resolveSibling(image.getFileName() + ".new");
-            Files.createDirectories(images);
+            DurableFiles.createDirectories(images);
             Files.deleteIfExists(draft);
             files.resize(draft, bytes);
             files.format(draft);
             files.mount(draft, folder);
             VolumeOwnership.setMode(folder, EVERYBODY);
-            Files.move(draft, image, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(draft, image);
             return;
         }
         if (!isMounted) {
@@ -150,7 +148,7 @@ final class LocalVolumeStore {
     private void grow(Path image, long bytes) throws IOException {
         Path mark = image.resolveSibling(image.getFileName() + ".grows");
         if (Files.size(image) < bytes || Files.exists(mark)) {
-            Files.write(mark, new byte[0]);
+            DurableFiles.write(mark, DurableFiles.Access.PRIVATE, "");
             files.resize(image, bytes);
             files.growFileSystem(image);
             Files.delete(mark);
@@ -217,7 +215,7 @@ final class LocalVolumeStore {
             if (Files.isDirectory(folder)) {
                 FileTrees.delete(folder);
             }
-            for (String ending : new String[] {"", ".new", ".grows"}) {
+            for (String ending : new String[] {"", ".new", ".grows", ".grows.partial"}) {
                 Files.deleteIfExists(images.resolve(name + ending));
             }
             Files.deleteIfExists(policies.resolve(name));
@@ -231,7 +229,7 @@ final class LocalVolumeStore {
         for (Path parent : new Path[] {folders, images}) {
             if (Files.isDirectory(parent)) {
                 try (Stream<Path> files = Files.list(parent)) {
-                    files.map(file -> file.getFileName().toString().replaceFirst("\\.(new|grows)$", ""))
+                    files.map(file -> file.getFileName().toString().replaceFirst("\\.(new|grows|grows\\.partial)$", ""))
                             .forEach(names::add);
                 }
             }

@@ -72,6 +72,17 @@ class ITVolumeParts {
     }
 
     @Test
+    void keepsTheVolumesFilesIfTheStateFolderIsALink() throws IOException {
+        parts = new VolumeParts(
+                Files.createSymbolicLink(folder.resolve("link"), folder).resolve("pods"), mounts);
+        Files.writeString(mount("part").resolve("orders"), "kept");
+        mount("part");
+        assertThat(mounts.below(folder)).hasSize(1);
+        parts.unmount(UID);
+        assertThat(volume.resolve("part/orders")).hasContent("kept");
+    }
+
+    @Test
     void mountsFilesToo() throws IOException {
         Files.writeString(volume.resolve("file"), "x");
         assertThat(mount("file")).hasContent("x");

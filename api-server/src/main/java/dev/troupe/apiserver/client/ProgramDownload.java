@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.client;
 
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.protocol.process.Subprocess;
 import java.io.File;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.zip.GZIPInputStream;
@@ -72,7 +72,7 @@ public final class ProgramDownload {
         unpack(archive, release.program(), binary);
         release.check(binary);
         Files.setPosixFilePermissions(binary, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.move(binary, kept, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(binary, kept);
     }
 
     private static Path packageIn(Path folder) throws IOException {

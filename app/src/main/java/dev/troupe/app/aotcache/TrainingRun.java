@@ -2,11 +2,11 @@ package dev.troupe.app.aotcache;
 
 import dev.troupe.app.local.Installation;
 import dev.troupe.app.local.JvmOptions;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +42,7 @@ final class TrainingRun {
         if (process.exitValue() != 0 || !Files.exists(next)) {
             return false;
         }
-        Files.move(next, cache, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.rename(next, cache);
         return true;
     }
 }

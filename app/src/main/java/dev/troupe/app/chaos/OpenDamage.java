@@ -1,7 +1,7 @@
 package dev.troupe.app.chaos;
 
 import dev.troupe.api.Json;
-import dev.troupe.pki.Identity;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -69,7 +69,8 @@ final class OpenDamage {
     private void write() {
         Content content = new Content(ProcessHandle.current().pid(), namespace, damage);
         try {
-            Identity.SecretFile.write(file, Json.toTree(content).toString());
+            DurableFiles.write(
+                    file, DurableFiles.Access.PRIVATE, Json.toTree(content).toString());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

@@ -2,14 +2,11 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.history.HistoryClient;
 import dev.troupe.app.history.SecretKeysFile;
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,17 +43,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private static void write(HistoryClient client, String what, Path target) throws IOException {
-        Path partial = target.resolveSibling(target.getFileName() + ".partial");
-        Files.deleteIfExists(partial);
-        Files.createFile(partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (InputStream source = client.open("GET", what, Map.of())) {
-            try (OutputStream out = Files.newOutputStream(partial)) {
-                source.transferTo(out);
-            }
-            FileTrees.forceOne(partial);
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(partial);
+            DurableFiles.write(target, DurableFiles.Access.PRIVATE, source::transferTo);
         }
     }
 }

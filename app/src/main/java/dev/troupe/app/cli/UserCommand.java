@@ -3,7 +3,7 @@ package dev.troupe.app.cli;
 import dev.troupe.apiserver.security.Revocation;
 import dev.troupe.app.certificates.CertificateRevocations;
 import dev.troupe.app.certificates.UserAdministration;
-import dev.troupe.pki.Identity;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,8 @@ public final class UserCommand implements Callable<Integer> {
             if (Files.exists(file)) {
                 throw new IOException(file + " exists; choose another file with --output");
             }
-            Identity.SecretFile.write(file, cluster.users().add(name, groups, Duration.ofDays(days)));
+            DurableFiles.write(
+                    file, DurableFiles.Access.PRIVATE, cluster.users().add(name, groups, Duration.ofDays(days)));
             System.out.println("user \"" + name + "\" added; the kubeconfig is in " + file);
             return 0;
         }

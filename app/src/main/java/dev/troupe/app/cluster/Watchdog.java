@@ -1,6 +1,7 @@
 package dev.troupe.app.cluster;
 
 import com.typesafe.config.Config;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.process.Programs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
@@ -65,7 +65,7 @@ public final class Watchdog {
                 Objects.requireNonNull(Watchdog.class.getResourceAsStream("watchdog.sh"), "no watchdog")) {
             Files.write(next, source.readAllBytes()); // copy would replace the private file by a readable one
         }
-        Files.move(next, program, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.rename(next, program);
     }
 
     private static Path folderOf(Path file) {

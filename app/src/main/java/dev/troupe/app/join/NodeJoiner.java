@@ -8,6 +8,7 @@ import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.pki.SigningRequest;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import java.io.IOException;
@@ -76,8 +77,9 @@ public final class NodeJoiner {
         MachineNetwork.ranges(admission.network().podCidr(), admission.network().serviceCidr(), machine.address())
                 .check();
         NodeDirectories layout = machine.layout();
-        Files.createDirectories(layout.pki());
-        Files.writeString(layout.pki().resolve("ca.crt"), Pem.certificate(admitted.authority()));
+        DurableFiles.createDirectories(layout.pki());
+        DurableFiles.write(
+                layout.pki().resolve("ca.crt"), DurableFiles.Access.READABLE, Pem.certificate(admitted.authority()));
         identity.write(layout.pki().resolve("node.crt"), layout.pki().resolve("node.key"));
         NodeCredentials.Control control = admission.control();
         if (control != null) {
@@ -126,7 +128,7 @@ public final class NodeJoiner {
             NodeCredentials admission,
             Instant now)
             throws IOException {
-        Identity.SecretFile.write(layout.pki().resolve("ca.key"), control.authorityKey());
+        DurableFiles.write(layout.pki().resolve("ca.key"), DurableFiles.Access.PRIVATE, control.authorityKey());
         Identity read =
                 Identity.read(layout.pki().resolve("ca.crt"), layout.pki().resolve("ca.key"));
         if (!NodeIdentity.isPair(read)) {

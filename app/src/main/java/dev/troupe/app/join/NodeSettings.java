@@ -84,8 +84,7 @@ public record NodeSettings(
         settings.put("troupe.node.roles", machine.control() ? List.of("control-plane") : List.of());
         settings.put("troupe.node.labels", machine.labels());
         settings.put("troupe.node.taints", machine.taints());
-        settings.put(
-                "troupe.node.state-directory", layout.pods().toString());
+        settings.put("troupe.node.state-directory", layout.pods().toString());
         settings.put("troupe.node.log-directory", layout.data().resolve("logs").toString());
         settings.put("troupe.node.cgroup-root", CGROUP_ROOT);
         settings.put("troupe.api.port", machine.apiPort());

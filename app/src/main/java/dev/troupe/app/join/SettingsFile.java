@@ -2,7 +2,7 @@ package dev.troupe.app.join;
 
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.pki.Identity;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ final class SettingsFile {
 
     /** Only the owner may read the file: it may contain the database's password. */
     static void write(Path file, Map<String, Object> settings) throws IOException {
-        Identity.SecretFile.write(file, text(settings));
+        DurableFiles.write(file, DurableFiles.Access.PRIVATE, text(settings));
     }
 
     @SuppressWarnings("unchecked") // every inner node is one that this method made

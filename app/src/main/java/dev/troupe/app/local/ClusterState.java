@@ -3,7 +3,7 @@ package dev.troupe.app.local;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.troupe.pki.Identity;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.join.JoinRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -125,7 +125,7 @@ public record ClusterState(
     /** Replaces the file atomically. Only its owner may read it: the database's URL may contain a password. */
     void write(Path file) {
         try {
-            Identity.SecretFile.write(file, MAPPER.writeValueAsString(this));
+            DurableFiles.write(file, DurableFiles.Access.PRIVATE, MAPPER.writeValueAsString(this));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

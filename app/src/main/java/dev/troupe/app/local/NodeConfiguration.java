@@ -5,12 +5,10 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.local.ClusterState.NodeState;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,17 +138,14 @@ final class NodeConfiguration {
         settings().forEach((path, value) -> put(root, path, value));
         try {
             Path file = directory.node(node.name()).resolve("node.conf");
-            Path next = file.resolveSibling("node.conf.next");
-            Files.deleteIfExists(next);
             // It may contain the database's password.
-            Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(
-                    next,
+            DurableFiles.write(
+                    file,
+                    DurableFiles.Access.PRIVATE,
                     ConfigValueFactory.fromMap(root)
                             .render(ConfigRenderOptions.defaults()
                                     .setOriginComments(false)
                                     .setJson(false)));
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the configuration of " + node.name(), e);
         }

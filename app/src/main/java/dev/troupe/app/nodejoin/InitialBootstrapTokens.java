@@ -6,12 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.security.BootstrapTokenSecret;
-import dev.troupe.pki.Identity;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -26,7 +25,7 @@ public final class InitialBootstrapTokens {
     public static void write(Path file, List<BootstrapTokenSecret> tokens) throws IOException {
         ArrayNode secrets = Json.array();
         tokens.forEach(token -> secrets.add(token.toSecret()));
-        Identity.SecretFile.write(file, new String(Json.write(secrets), StandardCharsets.UTF_8));
+        DurableFiles.write(file, DurableFiles.Access.PRIVATE, Json.write(secrets));
     }
 
     /**

@@ -1,9 +1,13 @@
 package dev.troupe.app.rules;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +71,40 @@ class ArchitectureTest {
             "app",
             "testkit");
 
+    private static final Pattern WRITING = Pattern.compile(
+            "java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter|copy|move)\\("
+                    + "|java\\.io\\.(FileOutputStream\\.<init>|FileWriter\\.<init>|File\\.renameTo)");
+
+    private static final Set<String> MAY_WRITE_DIRECTLY = Set.of(
+            "DurableFiles",
+            // Drafts that get their name from DurableFiles.rename.
+            "DataDirectory",
+            "PostgresBinaries",
+            "ProgramDownload",
+            "ServerCertificate",
+            "Watchdog",
+            // Settings of the kernel.
+            "BridgeNetfilter",
+            "Forwarding",
+            "LinuxPodNetwork",
+            "NodeCgroup",
+            "PodCgroups",
+            "RouteLocalnet",
+            // Logs and process ids.
+            "ContainerdProcess",
+            "EmbeddedPostgres",
+            "LogRotation",
+            "RotatingFile",
+            // Files that each start of a node or a pod writes again, and temporary ones.
+            "AtomicWriter",
+            "ImageArchive",
+            "ImageArchiveNormalizer",
+            "LocalDisk",
+            "OciRuntimeChoice",
+            "PlainJars",
+            "PodFolders",
+            "ReadyFile");
+
     @Test
     void modulesDependInOneDirection() {
         MAY_USE.forEach((module, allowed) -> {
@@ -111,6 +149,25 @@ class ArchitectureTest {
                 .orShould()
                 .callConstructor(ProcessBuilder.class, String[].class)
                 .check(ProductClasses.ALL);
+    }
+
+    /** A file that must survive a power failure is written and renamed by DurableFiles. */
+    @Test
+    void filesAreWrittenInOneWay() {
+        noClasses()
+                .that(describe("write lasting files", type -> !MAY_WRITE_DIRECTLY.contains(outermostName(type))))
+                .and()
+                .resideOutsideOfPackages("dev.troupe.testkit..", "dev.troupe.pki..") // see PemFiles
+                .should()
+                .callCodeUnitWhere(describe(
+                        "it writes or renames a file",
+                        call -> WRITING.matcher(call.getTarget().getFullName()).lookingAt()))
+                .because("DurableFiles does that, unless the class is in MAY_WRITE_DIRECTLY")
+                .check(ProductClasses.ALL);
+    }
+
+    private static String outermostName(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::outermostName).orElseGet(type::getSimpleName);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

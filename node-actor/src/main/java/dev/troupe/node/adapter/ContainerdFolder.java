@@ -1,11 +1,10 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /** The files of a containerd: its configuration, its scripts, and whether it runs. */
@@ -41,7 +40,8 @@ final class ContainerdFolder {
         Files.createDirectories(settings.cniConfig());
         forgetStateOfAnotherBoot();
         boolean changed = writeScript(runtime);
-        return write(settings.configFile(), ContainerdConfig.toml(settings, runtime), "rw-r--r--") || changed;
+        return write(settings.configFile(), ContainerdConfig.toml(settings, runtime), DurableFiles.Access.READABLE)
+                || changed;
     }
 
     /** Writes the wrapper script that a runtime may need. Returns whether it has changed. */
@@ -50,7 +50,7 @@ final class ContainerdFolder {
                 && write(
                         runtime.binary(),
                         CRUN_ON_V1.formatted(shell(), HostPrograms.find("unshare"), runtime.program()),
-                        "rwxr-xr-x");
+                        DurableFiles.Access.EXECUTABLE);
     }
 
     /** The containerd that serves this folder, if it runs. */
@@ -76,17 +76,14 @@ final class ContainerdFolder {
         if (Files.exists(settings.state()) && Files.exists(marker) && !boot.equals(Files.readString(marker))) {
             ContainerdCleanup.delete(settings.state());
         }
-        Files.writeString(marker, boot);
+        write(marker, boot, DurableFiles.Access.READABLE);
     }
 
-    private static boolean write(Path file, String content, String permissions) throws IOException {
+    private static boolean write(Path file, String content, DurableFiles.Access access) throws IOException {
         if (content.equals(readIfPresent(file))) {
             return false;
         }
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(fresh, content);
-        Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(permissions));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.write(file, access, content);
         return true;
     }
 

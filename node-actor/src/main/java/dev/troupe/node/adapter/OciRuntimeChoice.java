@@ -2,6 +2,7 @@ package dev.troupe.node.adapter;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ final class OciRuntimeChoice {
         for (OciRuntime runtime : installed) {
             String refusal = tryIt(runtime);
             if (refusal.isEmpty()) {
-                Files.writeString(memory(), runtime.name() + "\n" + host);
+                DurableFiles.write(memory(), DurableFiles.Access.READABLE, runtime.name() + "\n" + host);
                 return runtime;
             }
             LOG.warn("{} cannot create containers: {}", runtime.program(), refusal);

@@ -5,15 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.node.plan.ImageVerification;
 import dev.troupe.node.plan.PullCredential;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -125,10 +126,8 @@ public final class PulledImages {
 
     private static void write(Path file, ObjectNode content) {
         try {
-            Files.createDirectories(file.getParent());
-            Path next = file.resolveSibling(file.getFileName() + ".next");
-            Files.write(next, Json.write(content));
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.createDirectories(Objects.requireNonNull(file.getParent()));
+            DurableFiles.write(file, DurableFiles.Access.PRIVATE, Json.write(content));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

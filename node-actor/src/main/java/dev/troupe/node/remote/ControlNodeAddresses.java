@@ -1,11 +1,11 @@
 package dev.troupe.node.remote;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,9 +55,7 @@ public final class ControlNodeAddresses {
         }
         learned = List.copyOf(told);
         try {
-            Path next = memory.resolveSibling(memory.getFileName() + ".next");
-            Files.write(next, learned);
-            Files.move(next, memory, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.write(memory, DurableFiles.Access.READABLE, String.join("\n", learned) + "\n");
         } catch (IOException e) {
             LOG.warn("cannot store the addresses of the control nodes in {}: {}", memory, Failures.text(e));
         }

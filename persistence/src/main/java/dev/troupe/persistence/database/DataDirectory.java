@@ -1,12 +1,11 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -34,7 +33,7 @@ public final class DataDirectory {
 
     /** @param home the folder of the server's programs */
     static void prepare(EmbeddedSettings settings, SystemUser user, Path home) throws IOException {
-        Files.createDirectories(settings.directory());
+        DurableFiles.createDirectories(settings.directory());
         user.passThrough(settings.directory());
         if (!Files.exists(data(settings.directory()).resolve("PG_VERSION"))) {
             try {
@@ -74,9 +73,7 @@ public final class DataDirectory {
                         "--log-min-error-statement=panic", // an error must not repeat the password
                         "postgres"),
                 "ALTER ROLE " + ROLE + " PASSWORD '" + password(directory).replace("'", "''") + "'\n");
-        FileTrees.force(next);
-        Files.move(next, data(directory), StandardCopyOption.ATOMIC_MOVE);
-        FileTrees.forceOne(directory);
+        DurableFiles.rename(next, data(directory));
     }
 
     /** The password of {@link #ROLE}, which the first call chooses. */
@@ -85,12 +82,7 @@ public final class DataDirectory {
         if (!Files.exists(file)) {
             byte[] random = new byte[PASSWORD_BYTES];
             new SecureRandom().nextBytes(random);
-            Path fresh = file.resolveSibling("password.new");
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(fresh, HexFormat.of().formatHex(random), StandardOpenOption.WRITE);
-            FileTrees.forceOne(fresh);
-            Files.move(fresh, file);
+            DurableFiles.write(file, DurableFiles.Access.PRIVATE, HexFormat.of().formatHex(random));
         }
         return Files.readString(file).strip();
     }

@@ -1,12 +1,12 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,9 +60,8 @@ final class DataTemplate {
             Path next = Files.createTempDirectory(home.resolveSibling(""), "template");
             try {
                 copy(data, next);
-                FileTrees.force(next);
                 if (!Files.exists(template)) {
-                    Files.move(next, template, StandardCopyOption.ATOMIC_MOVE);
+                    DurableFiles.rename(next, template);
                 }
             } finally {
                 FileTrees.delete(next);

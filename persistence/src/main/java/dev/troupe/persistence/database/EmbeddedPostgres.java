@@ -1,6 +1,7 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
 import dev.troupe.protocol.time.BackOff;
@@ -159,8 +160,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private void expose(RemoteAccess access) throws IOException {
         ServerCertificate.install(settings.directory(), settings.systemUser(), access.certificate(), access.key());
         Path clients = data.resolve("pg_hba.conf");
-        Files.writeString(
-                clients, "local all all scram-sha-256\nhostssl all all " + access.clients() + " scram-sha-256\n");
+        DurableFiles.write(
+                clients,
+                DurableFiles.Access.PRIVATE,
+                "local all all scram-sha-256\nhostssl all all " + access.clients() + " scram-sha-256\n");
         user.own(clients);
     }
 
@@ -187,6 +190,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private Process launch() throws IOException {
+        PostmasterFile.deleteIfOfAnotherProcess(data);
         Path log = settings.directory().resolve("server.log");
         if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
             Files.move(log, log.resolveSibling("server.log.old"), StandardCopyOption.REPLACE_EXISTING);
@@ -255,8 +259,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
             return settings.port();
         }
         Path file = settings.directory().resolve("port");
-        int wanted =
-                Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) : 0;
+        String last = Files.exists(file) ? Files.readString(file).strip() : "";
+        int wanted = last.matches("\\d+") ? Integer.parseInt(last) : 0;
         int port;
         try (ServerSocket probe = new ServerSocket(wanted, 1, InetAddress.getLoopbackAddress())) {
             port = probe.getLocalPort();
@@ -265,7 +269,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 port = probe.getLocalPort();
             }
         }
-        Files.writeString(file, Integer.toString(port));
+        if (port != wanted) {
+            DurableFiles.write(file, DurableFiles.Access.READABLE, Integer.toString(port));
+        }
         return port;
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.persistence.database;
 
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.file.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -10,10 +11,10 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
@@ -23,15 +24,16 @@ public final class PostgresBinaries {
     private static final String INSTEAD =
             "; specify the URL of your own PostgreSQL instead: --database jdbc:postgresql://HOST/NAME";
     private static final String VERSION = "18.6.0";
+    private static final String SERVER = "bin/postgres";
     private static final int OWNER_MAY_EXECUTE = 0100;
     private static final int BUFFER_BYTES = 1 << 16;
 
     private PostgresBinaries() {}
 
-    /** The directory with {@code bin}, {@code lib} and {@code share}; unpacks it if it is missing. */
+    /** The directory with {@code bin}, {@code lib} and {@code share}; unpacks it if it is missing or damaged. */
     public static Path unpack(Path cache) throws IOException {
         Path home = cache.resolve("postgresql-" + VERSION);
-        if (Files.isDirectory(home)) {
+        if (isWhole(home)) {
             return home;
         }
         createReadable(cache);
@@ -39,15 +41,29 @@ public final class PostgresBinaries {
                         FileChannel.open(cache.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.lock()) {
             assert lock.isValid();
-            if (!Files.isDirectory(home)) {
+            if (!isWhole(home)) {
                 Path partial = cache.resolve("postgresql-" + VERSION + ".partial");
                 FileTrees.delete(partial);
                 createReadable(partial);
                 extract(partial);
-                Files.move(partial, home, StandardCopyOption.ATOMIC_MOVE);
+                // Without its main program, a folder that is deleted only in part does not count as whole.
+                Files.deleteIfExists(home.resolve(SERVER));
+                FileTrees.delete(home);
+                DurableFiles.rename(partial, home);
             }
         }
         return home;
+    }
+
+    /** The archive has no empty files; those are left by a power failure. */
+    private static boolean isWhole(Path home) throws IOException {
+        if (!Files.exists(home.resolve(SERVER))) {
+            return false;
+        }
+        try (Stream<Path> empty =
+                Files.find(home, Integer.MAX_VALUE, (_, file) -> file.isRegularFile() && file.size() == 0)) {
+            return empty.findAny().isEmpty();
+        }
     }
 
     /** @throws IOException if there is no embedded PostgreSQL for this machine, with the alternative */

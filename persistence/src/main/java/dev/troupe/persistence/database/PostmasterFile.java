@@ -35,8 +35,55 @@ record PostmasterFile(ProcessHandle process, int port, boolean ready) {
                 lines.size() > LINE_STATUS && lines.get(LINE_STATUS).strip().equals("ready");
         int port = Integer.parseInt(lines.get(LINE_PORT).strip());
         return ProcessHandle.of(Long.parseLong(lines.getFirst().strip()))
-                .filter(PostmasterFile::isPostgres)
+                .filter(process -> isPostgres(process) && serves(process, data))
                 .map(process -> new PostmasterFile(process, port, ready));
+    }
+
+    /**
+     * Deletes a file whose process id belongs to a process in another folder now. PostgreSQL refuses to start if that
+     * process has the same user.
+     */
+    static void deleteIfOfAnotherProcess(Path data) throws IOException {
+        Path file = data.resolve("postmaster.pid");
+        String pid;
+        try {
+            pid = Files.readString(file).lines().findFirst().orElse("").strip();
+        } catch (NoSuchFileException none) {
+            return;
+        }
+        if (pid.matches("\\d+") && !worksIn(pid, data).orElse(true)) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Whether it is the server of these data, and not, for example, the machine's own PostgreSQL. */
+    private static boolean serves(ProcessHandle server, Path data) {
+        String pid = Long.toString(server.pid());
+        return worksIn(pid, data).orElseGet(() -> wasStartedFor(pid, data));
+    }
+
+    /**
+     * A server changes to its data directory before it writes the file.
+     *
+     * @return empty if the process has ended, or this one may not look at it, as root in a container may not
+     */
+    private static Optional<Boolean> worksIn(String pid, Path data) {
+        try {
+            return Optional.of(Files.isSameFile(Path.of("/proc", pid, "cwd"), data));
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean wasStartedFor(String pid, Path data) {
+        try {
+            List<String> words =
+                    List.of(Files.readString(Path.of("/proc", pid, "cmdline")).split("\0", -1));
+            int option = words.indexOf("-D");
+            return option >= 0 && Files.isSameFile(Path.of(words.get(option + 1)), data);
+        } catch (IOException endedOrElsewhere) {
+            return false;
+        }
     }
 
     /** After a power failure the file remains, and its process id may belong to another program. */

@@ -1,5 +1,6 @@
 package dev.troupe.persistence.database;
 
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ public final class ServerCertificate {
     public static void install(Path directory, String systemUser, Path certificate, Path key) throws IOException {
         Path data = directory.resolve("data");
         Path own = data.resolve("server.crt");
-        if (Files.exists(own) && Files.mismatch(own, certificate) < 0) {
+        if (isCopy(own, certificate) && isCopy(data.resolve("server.key"), key)) {
             return;
         }
         SystemUser user = new SystemUser(systemUser);
@@ -35,10 +36,14 @@ public final class ServerCertificate {
         }
     }
 
+    private static boolean isCopy(Path copy, Path original) throws IOException {
+        return Files.exists(copy) && Files.mismatch(copy, original) < 0;
+    }
+
     private static void copy(Path from, Path to, SystemUser user) throws IOException {
         Path next = to.resolveSibling(to.getFileName() + ".new");
         Files.copy(from, next, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
         user.own(next);
-        Files.move(next, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(next, to);
     }
 }

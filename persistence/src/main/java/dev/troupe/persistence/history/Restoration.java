@@ -1,6 +1,7 @@
 package dev.troupe.persistence.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.Database;
@@ -10,15 +11,16 @@ import dev.troupe.persistence.encryption.KeyEncryptionKey;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Snapshot;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -95,15 +97,24 @@ public final class Restoration {
     public static Restored rewind(PersistenceSettings settings, PointInTime moment, Path copy)
             throws IOException, SQLException {
         return within(settings, database -> {
-            Files.createFile(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try (OutputStream out = Files.newOutputStream(copy);
-                    Snapshot snapshot = Snapshot.open(database, RowCipher.NONE)) {
-                BackupWriter.write(snapshot, out, Instant.now());
+            if (Files.exists(copy)) {
+                throw new FileAlreadyExistsException(copy.toString());
+            }
+            try (Snapshot snapshot = Snapshot.open(database, RowCipher.NONE)) {
+                DurableFiles.write(copy, DurableFiles.Access.PRIVATE, out -> writeBackup(snapshot, out));
             }
             try (InputStream backup = new BufferedInputStream(Files.newInputStream(copy))) {
                 return restore(database, settings, backup, new Options(Map.of(), true, moment));
             }
         });
+    }
+
+    private static void writeBackup(Snapshot snapshot, OutputStream out) throws IOException {
+        try {
+            BackupWriter.write(snapshot, out, Instant.now());
+        } catch (SQLException e) {
+            throw new IOException("cannot read the journal for its backup: " + Failures.text(e), e);
+        }
     }
 
     /** Work on a database whose cluster does not run. */

@@ -8,6 +8,7 @@ import dev.troupe.persistence.support.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -16,6 +17,7 @@ import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ITEmbeddedPostgres {
     private final Path directory = TestDatabase.directory();
@@ -80,6 +82,44 @@ class ITEmbeddedPostgres {
 
         assertThat(query("SELECT current_user")).isEqualTo("troupe");
         assertThat(unfinished).doesNotExist();
+    }
+
+    @Test
+    void anotherServerThatHasTheOldProcessIdIsNotAdopted() throws IOException, SQLException {
+        execute("CREATE TABLE kept (n int)");
+        server.stop();
+        Path elsewhere = TestDatabase.directory();
+        EmbeddedPostgres other = EmbeddedPostgres.start(TestDatabase.settings(elsewhere));
+        try {
+            Files.copy(
+                    elsewhere.resolve("data/postmaster.pid"),
+                    directory.resolve("data/postmaster.pid"),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+            Files.writeString(directory.resolve("port"), ""); // a power failure leaves such files too
+            assertThat(EmbeddedPostgres.running(directory)).isEmpty();
+
+            server = EmbeddedPostgres.start(TestDatabase.settings(directory));
+
+            assertThat(server.pid()).isNotEqualTo(other.pid());
+            assertThat(query("SELECT count(*) FROM kept")).isEqualTo("0");
+        } finally {
+            other.stop();
+            TestDatabase.delete(elsewhere);
+        }
+    }
+
+    @Test
+    void programsThatAPowerFailureLeftEmptyAreUnpackedAgain(@TempDir Path cache) throws IOException {
+        Path program =
+                Files.createDirectories(cache.resolve("postgresql-18.6.0/bin")).resolve("postgres");
+        Files.createFile(program);
+
+        Path home = PostgresBinaries.unpack(cache);
+
+        assertThat(program).isNotEmptyFile().isExecutable();
+        Path mark = Files.writeString(home.resolve("mark"), "stays");
+        PostgresBinaries.unpack(cache);
+        assertThat(mark).as("whole programs are not replaced").exists();
     }
 
     @Test

@@ -1,27 +1,23 @@
 package dev.troupe.protocol.file;
 
-import java.io.UncheckedIOException;
-import java.util.List;
-import java.nio.file.FileSystemException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Operations on directory trees. They never follow symbolic links. */
 public final class FileTrees {
     private FileTrees() {}
 
     /** Writes a directory and its content to the disk, so that they survive a power failure. */
-    public static void force(Path root) throws IOException {
+    static void force(Path root) throws IOException {
         try (Stream<Path> tree = Files.walk(root)) {
             for (Path file : tree.filter(path -> !Files.isSymbolicLink(path)).toList()) {
                 forceOne(file);
@@ -30,7 +26,7 @@ public final class FileTrees {
     }
 
     /** The same for one file, or for the names in one directory. */
-    public static void forceOne(Path path) throws IOException {
+    static void forceOne(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             file.force(true);
         }

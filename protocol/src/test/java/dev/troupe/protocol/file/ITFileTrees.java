@@ -27,8 +27,10 @@ class ITFileTrees {
     @BeforeEach
     void createFiles() throws IOException {
         Files.createDirectories(folder.resolve("large disk/tree"));
-        tree = Files.createSymbolicLink(folder.resolve("link"), Path.of("large disk")).resolve("tree");
-        orders = Files.writeString(Files.createDirectory(folder.resolve("volume")).resolve("orders"), "kept");
+        tree = Files.createSymbolicLink(folder.resolve("link"), Path.of("large disk"))
+                .resolve("tree");
+        orders = Files.writeString(
+                Files.createDirectory(folder.resolve("volume")).resolve("orders"), "kept");
     }
 
     @AfterEach

@@ -1,10 +1,10 @@
 package dev.troupe.storage.adapter;
 
-import dev.troupe.protocol.file.MountPoint;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.process.Subprocess;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;

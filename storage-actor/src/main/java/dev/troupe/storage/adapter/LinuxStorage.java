@@ -21,8 +21,8 @@ public final class LinuxStorage {
         LinuxMounts mounts = new LinuxMounts();
         for (Path mount : mounts.below(folder)) {
             if (!mount.equals(folder)) {
- mounts.unmount(mount);
-}
+                mounts.unmount(mount);
+            }
         }
         LoopImages.detachBelow(folder);
     }

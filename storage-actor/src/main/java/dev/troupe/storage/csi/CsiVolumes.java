@@ -275,6 +275,7 @@ public final class CsiVolumes {
         if (failure != null) {
             throw failure;
         }
+        VolumeRecord.deleteUnrecorded(volumes(podUid));
         Path pod = paths.folder().resolve("pods").resolve(podUid);
         for (Path empty : List.of(volumes(podUid), pod.resolve("volumes"), pod)) {
             Files.deleteIfExists(empty);

@@ -2,10 +2,11 @@ package dev.troupe.storage.csi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,16 +23,32 @@ record VolumeRecord(Path folder, String driver, String handle, String attachment
     private static final String FILE = "vol_data.json";
 
     void write() throws IOException {
-        Files.createDirectories(folder);
+        DurableFiles.createDirectories(folder);
         byte[] content = Json.write(Json.object()
                 .put("driverName", driver)
                 .put("volumeHandle", handle)
                 .put("attachmentID", attachment)
                 .put("stagingPath", staging)
                 .put("block", isBlock));
-        Path draft = folder.resolve(FILE + ".new");
-        Files.write(draft, content);
-        Files.move(draft, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(folder.resolve(FILE), DurableFiles.Access.READABLE, content);
+    }
+
+    /** A power failure may have left the file empty. It has ended the volume's mounts too. */
+    private static boolean hasContent(Path file) throws IOException {
+        return Files.exists(file) && Files.size(file) > 0;
+    }
+
+    /** Deletes the folders without a record in a folder of volumes. No driver can be asked about them. */
+    static void deleteUnrecorded(Path volumes) throws IOException {
+        if (Files.isDirectory(volumes)) {
+            try (Stream<Path> folders = Files.list(volumes)) {
+                for (Path folder : folders.toList()) {
+                    if (!hasContent(folder.resolve(FILE))) {
+                        FileTrees.delete(folder);
+                    }
+                }
+            }
+        }
     }
 
     /** The records in a folder of volumes. */
@@ -41,7 +58,7 @@ record VolumeRecord(Path folder, String driver, String handle, String attachment
             try (Stream<Path> folders = Files.list(volumes)) {
                 for (Path folder : folders.toList()) {
                     Path file = folder.resolve(FILE);
-                    if (Files.exists(file)) {
+                    if (hasContent(file)) {
                         found.add(read(folder, Json.read(Files.readString(file))));
                     }
                 }

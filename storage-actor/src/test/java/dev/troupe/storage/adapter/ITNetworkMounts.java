@@ -1,9 +1,9 @@
 package dev.troupe.storage.adapter;
 
-import dev.troupe.protocol.file.MountPoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.process.Subprocess;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.troupe.vxlan.adapter;
 
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.process.Subprocess;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.StaleReservations;
@@ -8,8 +9,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,16 +45,7 @@ public final class LinuxPodNetwork {
         set(settings.resolve(FORWARDING), "1");
         Files.createDirectories(network.reservations());
         Files.createDirectories(cniConfig);
-        // The runtime watches the folder: it must never read a partial file, and ignores this name until the rename.
-        Path fresh = cniConfig.resolve(CONFLIST + ".new");
-        Files.deleteIfExists(fresh);
-        Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(fresh, network.conflist());
-        Files.move(
-                fresh,
-                cniConfig.resolve(CONFLIST),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.write(cniConfig.resolve(CONFLIST), DurableFiles.Access.PRIVATE, network.conflist());
     }
 
     /** Frees the addresses of sandboxes that do not exist any more; call it while no pod is starting. */
