@@ -210,6 +210,8 @@ final class NodeEndpointTest {
 
     @Test
     void doesNotWaitForWhoIsSilent() throws Exception {
+        server.close();
+        server = ServerFixture.impatient();
         List<Socket> waiting = new ArrayList<>();
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             OtherNode.register(server, silent.getLocalPort());

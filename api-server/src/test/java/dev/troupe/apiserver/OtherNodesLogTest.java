@@ -86,7 +86,9 @@ final class OtherNodesLogTest {
                                 + "&sinceTime=2026-01-02T03:04:05.123456789Z")
                         .build(),
                 BodyHandlers.ofByteArray());
-        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.statusCode())
+                .as(() -> new String(response.body(), StandardCharsets.UTF_8))
+                .isEqualTo(200);
         assertThat(response.headers().firstValue("Content-Type")).hasValue("text/plain");
         assertThat(response.body()).hasSize(5_000_000);
         LogRequest asked = there.pods.lastLog;

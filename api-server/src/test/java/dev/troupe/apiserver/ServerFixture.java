@@ -64,8 +64,8 @@ final class ServerFixture implements AutoCloseable {
     /** The node of this API server. */
     static final String NODE = "here";
 
-    /** How long other nodes may take to accept a connection. */
-    static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
+    /** How long other nodes may take to accept a connection: a cold JVM on a busy machine needs seconds. */
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -79,6 +79,7 @@ final class ServerFixture implements AutoCloseable {
     final ApiServer server;
     final HttpClient http;
     private final Path directory;
+    private final Duration connectTimeout;
     private @Nullable ActorTestKit controllers;
 
     ServerFixture() throws Exception {
@@ -106,13 +107,32 @@ final class ServerFixture implements AutoCloseable {
             Tokens others,
             InMemoryCluster objects)
             throws Exception {
-        this(clock, change, kinds, others, objects, null);
+        this(clock, change, kinds, others, objects, null, CONNECT_TIMEOUT);
+    }
+
+    /** A server that soon gives up on other nodes, for tests of those that never answer. */
+    static ServerFixture impatient() throws Exception {
+        InstantSource clock = InstantSource.system();
+        return new ServerFixture(
+                clock,
+                settings -> settings,
+                Kinds.builtIn(),
+                Tokens.of(Map.of()),
+                new InMemoryCluster(clock),
+                null,
+                Duration.ofMillis(300));
     }
 
     /** Another API server of the same cluster. */
     ServerFixture beside() throws Exception {
         return new ServerFixture(
-                InstantSource.system(), settings -> settings, Kinds.builtIn(), Tokens.of(Map.of()), cluster, pki);
+                InstantSource.system(),
+                settings -> settings,
+                Kinds.builtIn(),
+                Tokens.of(Map.of()),
+                cluster,
+                pki,
+                CONNECT_TIMEOUT);
     }
 
     /** @param known the keys of a cluster that has other API servers; null for a new cluster */
@@ -122,8 +142,10 @@ final class ServerFixture implements AutoCloseable {
             Kinds kinds,
             Tokens others,
             InMemoryCluster objects,
-            @Nullable Pki known)
+            @Nullable Pki known,
+            Duration connectTimeout)
             throws Exception {
+        this.connectTimeout = connectTimeout;
         directory = Files.createTempDirectory("troupe-api");
         cluster = objects;
         pki = known == null ? Pki.open(directory, List.of(), List.of(), Instant.now()) : known;
@@ -202,7 +224,7 @@ final class ServerFixture implements AutoCloseable {
                 name,
                 () -> identity,
                 cluster.authority().self().certificate(),
-                new NodeAccessSettings(0, CONNECT_TIMEOUT, true));
+                new NodeAccessSettings(0, connectTimeout, true));
     }
 
     static ObjectNode namespace(String name) {

@@ -7,7 +7,7 @@ import java.time.Duration;
  * The section {@code troupe.node-access}.
  *
  * @param port the port of a node's endpoint; 0 selects a free port
- * @param connectTimeout how long another node may take to accept a connection, and again for the TLS handshake
+ * @param connectTimeout how long another node may take to accept a connection
  * @param nativeTls {@code troupe.api.native-tls}
  */
 public record NodeAccessSettings(int port, Duration connectTimeout, boolean nativeTls) {
@@ -20,6 +20,11 @@ public record NodeAccessSettings(int port, Duration connectTimeout, boolean nati
             throw new IllegalArgumentException(
                     "troupe.node-access.connect-timeout must be positive: " + connectTimeout);
         }
+    }
+
+    /** The kernel accepts a connection, but for the TLS handshake the node's process needs its turn on the processor. */
+    Duration handshakeTimeout() {
+        return connectTimeout.multipliedBy(3);
     }
 
     /** Reads the settings from a configuration with the whole section {@code troupe}. */

@@ -99,11 +99,11 @@ public final class NodeClients {
     }
 
     private void secure(ClientOptionsBase options) {
-        int millis = Math.toIntExact(link.settings().connectTimeout().toMillis());
         Tls.show(options, link.identity(), link.settings().nativeTls());
         options.setTrustOptions(TrustOptions.wrap(trust));
-        options.setConnectTimeout(millis);
-        options.setSslHandshakeTimeout(millis);
+        options.setConnectTimeout(
+                Math.toIntExact(link.settings().connectTimeout().toMillis()));
+        options.setSslHandshakeTimeout(link.settings().handshakeTimeout().toMillis());
         options.setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         options.setTcpNoDelay(true);
         options.setTcpKeepAlive(true);
