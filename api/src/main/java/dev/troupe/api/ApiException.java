@@ -182,6 +182,11 @@ public final class ApiException extends RuntimeException {
         return reason;
     }
 
+    /** The resource or kind that the error is about, without its group; empty if it is about no object. */
+    public String kind() {
+        return kind;
+    }
+
     public int retryAfterSeconds() {
         return retryAfterSeconds;
     }

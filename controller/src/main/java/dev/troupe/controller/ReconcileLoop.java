@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,10 +50,11 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     private int running;
     private boolean synced;
+    private boolean finished;
     private long wakesAtNanos;
 
     /** Messages of this actor. It sends most of them itself. */
-    public sealed interface Message {}
+    public sealed interface Message permits Requested, HealthQuery, Told, Heard, Written, Reconciled, Due {}
 
     /** Requests a reconciliation for a reason outside the change feed. */
     public record Requested(Object key) implements Message {}
@@ -124,9 +126,19 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             case Written written -> informer.requestBookmarks();
             case Reconciled(Object key, ReconcileResult result) -> reconciled(key, result);
             case Due due -> {}
+            case HealthQuery query -> query.answer().accept(trouble());
         }
         work();
         return this;
+    }
+
+    private Optional<String> trouble() {
+        if (!synced) {
+            return HealthQuery.LOADING;
+        }
+        Optional<String> unfinished = finished ? Optional.empty() : reconciler.unfinished();
+        finished = unfinished.isEmpty();
+        return unfinished;
     }
 
     @SuppressWarnings("unchecked") // the sender knows the reconciler's type of keys

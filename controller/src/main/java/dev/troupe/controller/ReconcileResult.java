@@ -1,6 +1,7 @@
 package dev.troupe.controller;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteResponse;
 import java.time.Duration;
@@ -50,11 +51,13 @@ public record ReconcileResult(
 
     /**
      * The result of a refused write. It is repeated, also if a role or a quota forbids it, because both can change. Only
-     * an object or a namespace that is gone or being deleted does not come back.
+     * an object that is gone and a namespace that is being deleted do not come back. A missing namespace may: controllers
+     * start before the first ones exist.
      */
     public static ReconcileResult refused(Throwable refused) {
         ApiException refusal = ObjectWriter.refusal(refused);
-        return refusal.code() == 404 || ObjectWriter.namespaceEnds(refusal) ? NOTHING : FAILED;
+        boolean gone = refusal.code() == 404 && !refusal.kind().equals(Resources.NAMESPACES);
+        return gone || ObjectWriter.namespaceEnds(refusal) ? NOTHING : FAILED;
     }
 
     /** Completes when all stages have completed. */

@@ -4,6 +4,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -44,6 +45,14 @@ public interface Reconciler<K> {
 
     /** A reconciliation has ended. */
     default void reconciled(K key, ReconcileResult result, Consumer<K> queue) {}
+
+    /**
+     * What a cluster needs from this controller and does not have yet, for {@code /readyz}; empty if nothing. Asked after
+     * {@link #synced}, and no more once it was empty.
+     */
+    default Optional<String> unfinished() {
+        return Optional.empty();
+    }
 
     /** The controller stops here; it may start on another node. */
     default void stopped() {}

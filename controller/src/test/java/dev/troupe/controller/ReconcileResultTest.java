@@ -17,6 +17,12 @@ class ReconcileResultTest {
     }
 
     @Test
+    void aWriteToANamespaceThatDoesNotExistYetIsRepeated() {
+        assertThat(ReconcileResult.refused(ApiException.notFound(ResourceKey.clusterScoped("namespaces", "shop"))))
+                .isEqualTo(ReconcileResult.FAILED);
+    }
+
+    @Test
     void aWriteToWhatIsGoneIsNotRepeated() {
         ApiException terminating = new ApiException(
                 403,

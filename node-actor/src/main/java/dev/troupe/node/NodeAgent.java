@@ -93,7 +93,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     /** Messages of this actor. */
     public sealed interface Command {}
 
-    /** Health check: {@code replyTo} receives "". */
+    /** Health check: {@code replyTo} receives the reason why the agent manages no pods yet, or "". */
     record Ping(ActorRef<String> replyTo) implements Command {}
 
     private record Start() implements Command {}
@@ -155,7 +155,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Ping ping -> ping.replyTo().tell("");
+            case Ping ping -> ping.replyTo().tell(synced ? "" : "the node agent has not found its pods yet");
             case Start start -> start();
             case Inventory inventory -> run(inventory);
             case StartFailed failed -> {
@@ -343,7 +343,12 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     }
 
     private void relist() {
-        getContext().pipeToSelf(list(), (listing, failure) -> new Relisted(listing));
+        getContext().pipeToSelf(list(), (listing, failure) -> {
+            if (failure != null) {
+                getContext().getLog().warn("cannot list the runtime's containers: {}", Failures.text(failure));
+            }
+            return new Relisted(listing);
+        });
     }
 
     private void compare(RuntimeListing listing) {

@@ -34,7 +34,7 @@ public final class NodeAgentSupervisor extends AbstractBehavior<NodeAgentSupervi
     /**
      * Health check: an agent that hangs does not answer.
      *
-     * @param replyTo receives the reason why there is no agent; "" if there is one
+     * @param replyTo receives the reason why no agent manages the pods; "" if one does
      */
     public record Ping(ActorRef<String> replyTo) implements Command {}
 

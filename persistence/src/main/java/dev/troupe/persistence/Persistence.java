@@ -72,6 +72,7 @@ public final class Persistence implements Extension {
     private Persistence(ActorSystem<?> system, PersistenceSettings settings) throws IOException, SQLException {
         this.embedded = settings.isEmbedded() ? EmbeddedPostgres.start(settings.embedded()) : null;
         this.database = new Database(address(settings, embedded), settings.connectTimeout(), settings.connections());
+        database.starting(true);
         database.migrate(settings.startTimeout());
         this.readers = readers(settings.connections());
         this.cipher = cipher(database, settings);
@@ -93,6 +94,7 @@ public final class Persistence implements Extension {
         this.history = new JournalHistory(database, reader, cipher, feed, settings.history(), writer::waiting);
         this.secrets = history.sweeper();
         this.compaction = new CompactionTimer(history, settings.history().compactEvery());
+        database.starting(false);
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -91,6 +92,13 @@ public final class KeyRotation implements Reconciler<String> {
         }
         return publish(PublishedTokenKeys.configMap(
                 after.stream().map(RSAKey::getKeyID).toList()));
+    }
+
+    @Override
+    public Optional<String> unfinished() {
+        return objects.containsKey(SigningKeys.SECRET) && objects.containsKey(PublishedTokenKeys.KEY)
+                ? Optional.empty()
+                : Optional.of("there is no key for tokens yet");
     }
 
     private CompletionStage<ReconcileResult> publish(ObjectNode wanted) {

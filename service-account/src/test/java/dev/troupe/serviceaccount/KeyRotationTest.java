@@ -1,11 +1,15 @@
 package dev.troupe.serviceaccount;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.controller.HealthQuery;
+import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.pod.PublishedTokenKeys;
@@ -14,8 +18,14 @@ import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
 import dev.troupe.testkit.ReversingCipher;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
 class KeyRotationTest {
@@ -53,6 +63,36 @@ class KeyRotationTest {
         ObjectNode stored = cluster.existing(SigningKeys.SECRET).tree();
         assertThat(keys()).containsExactly(key);
         assertThat(SigningKeys.read(stored, new ReversingCipher("other"))).containsExactly(key.toPublicJWK());
+    }
+
+    /** At a first start, the controller may be earlier than the default namespaces. */
+    @Test
+    void makesTheFirstKeyWhenItsNamespaceComesLateAndIsNotReadyBefore() {
+        AtomicInteger refused = new AtomicInteger();
+        cluster.refuse(write -> {
+            refused.incrementAndGet();
+            return ApiException.notFound(ResourceKey.clusterScoped("namespaces", "kube-system"));
+        });
+        ActorTestKit actors = ActorTestKit.create();
+        try {
+            ActorRef<ReconcileLoop.Message> controller = actors.spawn(KeyRotation.create(
+                    new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system()), CIPHER));
+            await().until(() -> refused.get() > 0);
+            assertThat(trouble(controller)).hasValue("there is no key for tokens yet");
+
+            cluster.refuse(write -> null);
+            await().until(() -> trouble(controller).isEmpty());
+            assertThat(PublishedTokenKeys.contain(cluster, keys().getFirst().getKeyID()))
+                    .isTrue();
+        } finally {
+            actors.shutdownTestKit();
+        }
+    }
+
+    private static Optional<String> trouble(ActorRef<ReconcileLoop.Message> controller) {
+        CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
+        controller.tell(new HealthQuery(answer::complete));
+        return answer.join();
     }
 
     @Test

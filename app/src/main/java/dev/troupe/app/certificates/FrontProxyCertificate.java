@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -126,6 +127,13 @@ public final class FrontProxyCertificate implements Reconciler<String> {
         }
         next = null;
         return store(coming.identity());
+    }
+
+    @Override
+    public Optional<String> unfinished() {
+        return objects.containsKey(FrontProxy.SECRET) && objects.containsKey(FrontProxy.CONFIG)
+                ? Optional.empty()
+                : Optional.of("there is no certificate for aggregated APIs yet");
     }
 
     /** Null if the Secret is from a backup of a cluster with another CA. */

@@ -4,10 +4,12 @@ import dev.troupe.api.Failures;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.persistence.membership.MemberDirectory;
+import dev.troupe.protocol.process.ElasticDeadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,9 @@ public final class ClusterFormation {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long PAUSE_NANOS = 100_000_000;
 
+    /** The class of SQL states for a connection that fails. */
+    private static final String CONNECTION_EXCEPTION = "08";
+
     private final ActorSystem<?> system;
     private final String node;
     private final Cluster cluster;
@@ -65,7 +70,7 @@ public final class ClusterFormation {
     /**
      * Blocks until this node is a member. When it leaves, it removes its address from the database.
      *
-     * @throws IllegalStateException if neither joining nor founding works within a minute: then a member exists but
+     * @throws IllegalStateException if neither joining nor founding works within a minute, or longer on a busy machine: then a member exists but
      *     does not answer, or does not admit others yet
      */
     public static ClusterFormation join(ActorSystem<?> system, String node, Persistence persistence)
@@ -88,9 +93,9 @@ public final class ClusterFormation {
 
     private void run() throws SQLException, InterruptedException {
         rendezvous.register(node, self.toString());
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!attempt()) {
-            if (System.nanoTime() > end) {
+        ElasticDeadline deadline = ElasticDeadline.after(TIMEOUT);
+        while (!attempt(deadline)) {
+            if (deadline.hasPassed()) {
                 throw new IllegalStateException("cannot join the cluster: other nodes hold its lock in the database,"
                         + " but none of them accepts this node; see their logs");
             }
@@ -101,6 +106,21 @@ public final class ClusterFormation {
                     leave();
                     return CompletableFuture.completedFuture(Done.getInstance());
                 });
+    }
+
+    /** A busy machine may need more than the connect timeout for a connection to the database. */
+    private boolean attempt(ElasticDeadline deadline) throws SQLException, InterruptedException {
+        try {
+            return attempt();
+        } catch (SQLException e) {
+            boolean noConnection = e instanceof SQLTransientConnectionException
+                    || String.valueOf(e.getSQLState()).startsWith(CONNECTION_EXCEPTION);
+            if (!noConnection || deadline.hasPassed()) {
+                throw e;
+            }
+            LOG.info("cannot look for the cluster's members, retrying: {}", Failures.text(e));
+            return false;
+        }
     }
 
     /** Whether this node is a member now. */
@@ -125,7 +145,11 @@ public final class ClusterFormation {
         if (cluster.selfMember().status() == MemberStatus.removed() && membership.tryFound(node)) {
             LOG.info("there is no live member: {} founds the cluster", node);
             cluster.manager().tell(new Join(self));
-            return isMemberWithin(TIMEOUT);
+            ElasticDeadline deadline = ElasticDeadline.after(TIMEOUT);
+            while (!up.isDone() && !deadline.hasPassed()) {
+                isMemberWithin(ONE_TRY);
+            }
+            return up.isDone();
         }
         return false;
     }

@@ -1,5 +1,6 @@
 package dev.troupe.app.cluster;
 
+import dev.troupe.controller.HealthQuery;
 import dev.troupe.protocol.WireMessage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -10,11 +11,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
- * Adds a health check to any actor. The check waits in the actor's mailbox behind other messages, so a reply shows that
- * the actor handles them.
+ * Lets other nodes ask a controller that answers {@link HealthQuery}. The check waits in the actor's mailbox behind other
+ * messages, so a reply also shows that the actor handles them.
  */
 public final class LivenessInterceptor<T> extends BehaviorInterceptor<Object, T> {
-    /** Requests a reply. */
+    /** Requests a reply, which is an error while the controller does not do its work. */
     public record Ping(ActorRef<StatusReply<Done>> replyTo) implements WireMessage {}
 
     private LivenessInterceptor() {
@@ -30,8 +31,9 @@ public final class LivenessInterceptor<T> extends BehaviorInterceptor<Object, T>
     @SuppressWarnings("unchecked") // other senders know the actor's own message type
     public Behavior<T> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
         if (message instanceof Ping ping) {
-            ping.replyTo().tell(StatusReply.ack());
-            return Behaviors.same();
+            HealthQuery query = new HealthQuery(trouble ->
+                    ping.replyTo().tell(trouble.map(StatusReply::<Done>error).orElseGet(StatusReply::ack)));
+            return target.apply(context, (T) query);
         }
         return target.apply(context, (T) message);
     }

@@ -2,6 +2,7 @@ package dev.troupe.app.cluster;
 
 import com.typesafe.config.Config;
 import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.Programs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,8 +95,8 @@ public final class Watchdog {
                 .redirectOutput(Redirect.INHERIT)
                 .redirectError(Redirect.INHERIT)
                 .start();
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!Files.exists(pipe) && System.nanoTime() < end) {
+        ElasticDeadline deadline = ElasticDeadline.after(TIMEOUT);
+        while (!Files.exists(pipe) && !deadline.hasPassed()) {
             LockSupport.parkNanos(LOOK_NANOS);
         }
     }

@@ -2,6 +2,7 @@ package dev.troupe.app.local;
 
 import dev.troupe.app.cluster.Watchdog;
 import dev.troupe.app.local.ClusterState.NodeState;
+import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
 import java.io.File;
@@ -99,9 +100,9 @@ final class NodeProcess {
                     .directory(directory.node(node.name()).toFile())
                     .start();
             NodeConfiguration.prefer(cluster, process.toHandle());
-            long end = System.nanoTime() + SPAWN.toNanos();
+            ElasticDeadline deadline = ElasticDeadline.after(SPAWN, process.toHandle());
             while (!Files.exists(directory.pidFile(node.name()))) {
-                if (System.nanoTime() > end || !process.isAlive()) {
+                if (deadline.hasPassed() || !process.isAlive()) {
                     throw new IllegalStateException("cannot start " + node.name() + "; see " + log);
                 }
                 LockSupport.parkNanos(LOOK_NANOS);

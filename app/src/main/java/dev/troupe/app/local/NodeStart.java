@@ -2,6 +2,7 @@ package dev.troupe.app.local;
 
 import dev.troupe.api.Failures;
 import dev.troupe.app.local.ClusterState.NodeState;
+import dev.troupe.protocol.process.ElasticDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -37,10 +37,10 @@ final class NodeStart {
     /**
      * Returns when the node is Ready.
      *
-     * @throws IllegalStateException if it ends, or is not Ready and logs nothing for two minutes
+     * @throws IllegalStateException if it ends, or is not Ready and logs nothing for two minutes, or longer on a busy machine
      */
     void await() {
-        Instant end = Instant.now().plus(SILENCE);
+        ElasticDeadline deadline = ElasticDeadline.after(SILENCE);
         Path folder = directory.node(node.name());
         try (WatchService watch = folder.getFileSystem().newWatchService()) {
             folder.register(watch, StandardWatchEventKinds.ENTRY_CREATE);
@@ -48,7 +48,7 @@ final class NodeStart {
             while (!process.isReady()) {
                 for (String line : news.read()) {
                     say.accept(node.name() + ": " + line);
-                    end = Instant.now().plus(SILENCE);
+                    deadline = ElasticDeadline.after(SILENCE);
                 }
                 // A process cannot be recognised in the moment in which it becomes another program.
                 missed = process.isAttended() ? 0 : missed + 1;
@@ -56,7 +56,7 @@ final class NodeStart {
                     throw new IllegalStateException(
                             node.name() + " ended while starting; its log says:\n" + lastLines());
                 }
-                if (Instant.now().isAfter(end)) {
+                if (deadline.hasPassed()) {
                     throw new IllegalStateException(node.name() + " was not Ready within " + SILENCE.toSeconds()
                             + " s; its log says:\n" + lastLines());
                 }

@@ -1,7 +1,9 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.Resources;
 import dev.troupe.app.certificates.CertificateSigner;
 import dev.troupe.app.certificates.FrontProxyCertificate;
 import dev.troupe.app.cluster.ClusterFormation;
@@ -12,6 +14,7 @@ import dev.troupe.pki.Pki;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
 import dev.troupe.resource.ObjectSharding;
@@ -43,6 +46,10 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -67,12 +74,17 @@ final class ClusterSingletons {
             "controller-waker", "controller-activator");
 
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
+    private static final Executor AFTER_A_PAUSE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
     private final ActorSystem<?> system;
     private final Map<String, ActorRef<Object>> services = new LinkedHashMap<>();
 
-    private ClusterSingletons(ActorSystem<?> system) {
+    private final boolean newCluster;
+
+    private ClusterSingletons(ActorSystem<?> system, ChangeFeed feed) {
         this.system = system;
+        this.newCluster =
+                feed.list(FeedFilter.of(Resources.NAMESPACES)).objects().isEmpty();
     }
 
     /** Starts the services, which run on the oldest control node; this node must be a member. */
@@ -88,7 +100,7 @@ final class ClusterSingletons {
         ChangeFeed feed = parts.feed();
         EventRecorder events = parts.events();
         InstantSource clock = parts.clock();
-        ClusterSingletons started = new ClusterSingletons(system);
+        ClusterSingletons started = new ClusterSingletons(system, feed);
         started.once(
                 "scheduler", Scheduler.create(SchedulerSettings.from(config), parts.objects(), feed, events, clock));
         started.once("taint-eviction", TaintEviction.create(parts));
@@ -140,15 +152,38 @@ final class ClusterSingletons {
         return service;
     }
 
-    /** A check of each service by name: whether it answers, wherever it runs. */
+    /** A check of each service by name: whether it does its work, wherever it runs. */
     Map<String, Supplier<Optional<String>>> checks() {
         Map<String, Supplier<Optional<String>>> checks = new LinkedHashMap<>();
-        services.forEach((name, service) -> checks.put(
-                name,
-                () -> NodeHealthChecks.trouble(
-                        AskPattern.<Object, StatusReply<Done>>ask(
-                                service, LivenessInterceptor.Ping::new, CHECK_TIMEOUT, system.scheduler()),
-                        "the " + name + " does not answer")));
+        services.forEach((name, service) ->
+                checks.put(name, () -> NodeHealthChecks.told(trouble(service), "the " + name + " does not answer")));
         return checks;
+    }
+
+    /**
+     * Completes when the services of a new cluster have made what it needs, such as the key for tokens. At once in an existing
+     * cluster, where they may be on their way from a lost node.
+     */
+    CompletionStage<Void> founded() {
+        return CompletableFuture.allOf(services.values().stream()
+                .filter(service -> newCluster)
+                .map(service -> working(service).toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private CompletionStage<Void> working(ActorRef<Object> service) {
+        return trouble(service)
+                .handle((why, silence) -> silence == null && why.isEmpty())
+                .thenCompose(works -> works
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.supplyAsync(() -> service, AFTER_A_PAUSE)
+                                .thenCompose(this::working));
+    }
+
+    /** Completes with "" if the service does its work. */
+    private CompletionStage<String> trouble(ActorRef<Object> service) {
+        return AskPattern.<Object, StatusReply<Done>>ask(
+                        service, LivenessInterceptor.Ping::new, CHECK_TIMEOUT, system.scheduler())
+                .thenApply(reply -> reply.isSuccess() ? "" : Failures.text(reply.getError()));
     }
 }

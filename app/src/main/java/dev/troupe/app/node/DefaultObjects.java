@@ -18,14 +18,11 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.rbac.DefaultRoles;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,16 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class DefaultObjects {
     private static final List<String> NAMESPACES = List.of("default", "kube-system", "kube-public", "kube-node-lease");
 
-    /** How long a cluster may take to accept the first writes. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
-
     private static final int HTTPS = 443;
     private static final int API_PORT = 6443;
     private static final int DNS = 53;
 
     private DefaultObjects() {}
 
-    /** Creates missing objects. */
+    /** Creates missing objects. After a failure it can be called again. */
     static CompletionStage<Void> create(
             ObjectClient objects, ChangeFeed feed, ServiceNetworkConfig ranges, InstantSource clock) {
         return namespaces(objects, feed, clock)
@@ -84,9 +78,8 @@ final class DefaultObjects {
         if (present.isPresent() && DefaultRoles.isReplaced(present.get().tree(), wanted)) {
             WriteOptions options = WriteOptions.internal("bootstrap", clock.instant());
             String uid = present.get().header().uid();
-            return objects.write(new WriteRequest.Delete(key, null, null, uid, null, options))
-                    .handle((deleted, gone) -> clock.instant().plus(TIMEOUT))
-                    .thenCompose(until -> create(objects, key, wanted, clock, until));
+            return unless("NotFound", objects.write(new WriteRequest.Delete(key, null, null, uid, null, options)))
+                    .thenCompose(deleted -> create(objects, key, wanted, clock));
         }
         return present.map(existing -> DefaultRoles.missing(existing.tree(), wanted)
                         .<CompletionStage<Void>>map(patch -> objects.write(new WriteRequest.Patch(
@@ -124,29 +117,22 @@ final class DefaultObjects {
         if (feed.find(key).isPresent()) {
             return CompletableFuture.completedFuture(null);
         }
-        return create(objects, key, object, clock, clock.instant().plus(TIMEOUT));
+        return create(objects, key, object, clock);
     }
 
-    /** Retries: a machine that starts many nodes may be slow, and the object's entity may be moving to another one. */
     private static CompletionStage<Void> create(
-            ObjectClient objects, ResourceKey key, ObjectNode object, InstantSource clock, Instant until) {
-        Instant now = clock.instant();
-        return objects.write(new WriteRequest.Create(key, object.deepCopy(), WriteOptions.internal("bootstrap", now)))
-                .handle((written, failure) -> {
-                    if (failure == null || !(Failures.cause(failure) instanceof ApiException refusal)) {
-                        return settled(failure);
-                    }
-                    if (refusal.reason().equals("AlreadyExists")) {
-                        return settled(null); // another node was first
-                    }
-                    return refusal.retryAfterSeconds() == 0 || now.isAfter(until)
-                            ? settled(refusal)
-                            : settled(null)
-                                    .thenComposeAsync(
-                                            waited -> create(objects, key, object, clock, until),
-                                            CompletableFuture.delayedExecutor(
-                                                    refusal.retryAfterSeconds(), TimeUnit.SECONDS));
-                })
+            ObjectClient objects, ResourceKey key, ObjectNode object, InstantSource clock) {
+        WriteOptions options = WriteOptions.internal("bootstrap", clock.instant());
+        return unless("AlreadyExists", objects.write(new WriteRequest.Create(key, object.deepCopy(), options)));
+    }
+
+    /** @param reason of the refusal which shows that another node was first */
+    private static CompletionStage<Void> unless(String reason, CompletionStage<?> write) {
+        return write.handle((written, failure) -> failure != null
+                                && Failures.cause(failure) instanceof ApiException refusal
+                                && refusal.reason().equals(reason)
+                        ? settled(null)
+                        : settled(failure))
                 .thenCompose(next -> next);
     }
 

@@ -12,6 +12,7 @@ import dev.troupe.lifecycle.lease.WorkerHeartbeats;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.node.NodeLeaseService;
+import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -46,9 +47,9 @@ final class NodeLeaseSetup {
                 "node-lifecycle",
                 NodeLifecycleController.create(context, settings, lease, workers),
                 Props.empty());
-        long end = System.nanoTime() + START_TIMEOUT.toNanos();
+        ElasticDeadline deadline = ElasticDeadline.after(START_TIMEOUT);
         while (!lease.valid()) {
-            if (System.nanoTime() > end) {
+            if (deadline.hasPassed()) {
                 throw new IllegalStateException("less than half of the control nodes renew this node's lease");
             }
             LockSupport.parkNanos(POLL_NANOS);

@@ -27,6 +27,7 @@ import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.rbac.RbacIndex;
@@ -51,7 +52,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -84,10 +84,8 @@ public final class NodeServer {
 
     /** Stops all parts of the node in order; containers keep running. */
     public void stop() throws InterruptedException, ExecutionException, TimeoutException {
-        CoordinatedShutdown.get(system)
-                .runAll(CoordinatedShutdown.unknownReason())
-                .toCompletableFuture()
-                .get(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        CompletionStage<Done> stopped = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.unknownReason());
+        ElasticDeadline.after(STOP_TIMEOUT).await(stopped.toCompletableFuture());
     }
 
     /**
@@ -182,7 +180,7 @@ public final class NodeServer {
         stopWith(system, () -> stopped(api, endpoint), node.downFile(), member::leave);
         certificates.keep(system, feed);
         ApiVirtualIp.start(system, shared, node.address(), lease, () -> api.drain(shared));
-        report(node, feed, agent);
+        services.founded().thenRun(() -> report(node, feed, agent));
         return new NodeServer(system, api.port());
     }
 
@@ -268,11 +266,13 @@ public final class NodeServer {
             ComponentAuthorizer access,
             InstantSource clock)
             throws IOException, InterruptedException, TimeoutException {
-        StartStep.await(DefaultObjects.create(objects, feed, ranges, clock)
-                .thenCompose(created -> feed.catchUp())
-                .thenAccept(received -> access.rolesExist())
-                .toCompletableFuture());
-        joining.keepFirstTokens(objects, clock);
+        StartStep.repeat(() -> {
+            StartStep.await(DefaultObjects.create(objects, feed, ranges, clock)
+                    .thenCompose(created -> feed.catchUp())
+                    .toCompletableFuture());
+            access.rolesExist();
+            joining.keepFirstTokens(objects, clock);
+        });
     }
 
     /** The way to the entities, for clients and for the cluster's own parts. */

@@ -1,32 +1,71 @@
 package dev.troupe.app.node;
 
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.protocol.process.ElasticDeadline;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The steps of a node's start. Each has a time limit: a node that hangs would stay away, but one that ends is started
- * again.
+ * again. The limits stretch on a busy machine, where a restart would only lose the work done.
  */
 final class StartStep {
+    private static final Logger LOG = LoggerFactory.getLogger(StartStep.class);
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** A step that only needs the processor may take long on a busy machine, and would take longer after a restart. */
-    private static final Duration HANGS = Duration.ofMinutes(5);
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
+    private static final int CONFLICT = 409;
     private static final String INITIALIZER = "<clinit>";
 
     private StartStep() {}
 
     /** Waits for a part that starts in other threads. */
     static <T> T await(Future<T> part) throws InterruptedException, TimeoutException {
-        return get(part, LIMIT);
+        try {
+            return get(part, LIMIT);
+        } catch (TimeoutException late) {
+            throw hangs(Thread.currentThread(), late);
+        }
+    }
+
+    /** Reads and writes that do no harm if they are repeated. */
+    interface Repeatable {
+        void run() throws IOException, InterruptedException, TimeoutException;
+    }
+
+    /** Repeats a step while the cluster is too slow for it, or another node changes the same objects. */
+    static void repeat(Repeatable step) throws IOException, InterruptedException, TimeoutException {
+        ElasticDeadline deadline = ElasticDeadline.after(LIMIT);
+        while (true) {
+            try {
+                step.run();
+                return;
+            } catch (RuntimeException failure) {
+                if (!isPassing(failure) || deadline.hasPassed()) {
+                    throw failure;
+                }
+                LOG.info("a step of the start failed, retrying: {}", Failures.text(failure));
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private static boolean isPassing(Throwable failure) {
+        if (failure instanceof ApiException refusal) {
+            return refusal.retryAfterSeconds() > 0 || refusal.code() == CONFLICT;
+        }
+        return failure.getCause() != null && isPassing(failure.getCause());
     }
 
     /**
@@ -35,7 +74,7 @@ final class StartStep {
      * @throws TimeoutException if it takes too long; the message shows what its thread does
      */
     static <T> T run(Callable<T> step) throws InterruptedException, TimeoutException {
-        return run(step, HANGS);
+        return run(step, LIMIT);
     }
 
     static <T> T run(Callable<T> step, Duration limit) throws InterruptedException, TimeoutException {
@@ -50,10 +89,14 @@ final class StartStep {
         try {
             return get(result, limit);
         } catch (TimeoutException late) {
-            TimeoutException located = new TimeoutException("the node's start hangs:" + stacks(thread));
-            located.initCause(late);
-            throw located;
+            throw hangs(thread, late);
         }
+    }
+
+    private static TimeoutException hangs(Thread thread, TimeoutException late) {
+        TimeoutException located = new TimeoutException("the node's start hangs:" + stacks(thread));
+        located.initCause(late);
+        return located;
     }
 
     /** Of this thread, and of those that initialize classes, because two of them can wait for each other. */
@@ -75,7 +118,7 @@ final class StartStep {
 
     private static <T> T get(Future<T> part, Duration limit) throws InterruptedException, TimeoutException {
         try {
-            return part.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return ElasticDeadline.after(limit).await(part);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause() == null ? e : e.getCause());
         }

@@ -1,5 +1,6 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
 import dev.troupe.protocol.time.BackOff;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -158,10 +158,10 @@ public final class ContainerdProcess implements AutoCloseable {
     }
 
     private void awaitSocket() throws IOException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        ProcessHandle handle = process.orElseThrow();
+        ElasticDeadline deadline = ElasticDeadline.after(START_LIMIT, handle);
         while (!accepts(settings.socket())) {
-            ProcessHandle handle = process.orElseThrow();
-            if (!handle.isAlive() || System.nanoTime() > deadline) {
+            if (!handle.isAlive() || deadline.hasPassed()) {
                 throw new IOException("containerd does not start; the end of its log:\n" + lastWords());
             }
             pause(Duration.ofMillis(5));
@@ -170,14 +170,14 @@ public final class ContainerdProcess implements AutoCloseable {
 
     /** The socket exists before CRI is ready: containerd first reads the state of its predecessor. */
     private void awaitAnswer() throws IOException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        ElasticDeadline deadline = ElasticDeadline.after(START_LIMIT, process.orElseThrow());
         try (CriRuntime probe = new CriRuntime(settings.socket())) {
             while (true) {
                 try {
-                    probe.status().toCompletableFuture().get(START_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                    deadline.await(probe.status().toCompletableFuture());
                     return;
                 } catch (ExecutionException | TimeoutException e) {
-                    if (System.nanoTime() > deadline) {
+                    if (deadline.hasPassed()) {
                         throw new IOException("containerd does not answer; the end of its log:\n" + lastWords(), e);
                     }
                     pause(Duration.ofMillis(10));
@@ -208,6 +208,7 @@ public final class ContainerdProcess implements AutoCloseable {
                 return;
             } catch (IOException e) {
                 LOG.error("cannot restart containerd, retrying", e);
+                process.ifPresent(ContainerdProcess::end); // the next one would wait for its lock
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.troupe.persistence.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.process.ElasticDeadline;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -37,6 +38,8 @@ public final class Database implements AutoCloseable {
     private final OutageLog outage = new OutageLog();
     private final OpenConnections open;
     private final HikariDataSource pool;
+    private final Duration connectTimeout;
+    private volatile boolean starting;
 
     /**
      * @param address provides the current address of the database
@@ -45,6 +48,7 @@ public final class Database implements AutoCloseable {
      */
     public Database(Supplier<DatabaseAddress> address, Duration connectTimeout, int poolSize) {
         this.address = address;
+        this.connectTimeout = connectTimeout;
         this.connectSeconds = Math.toIntExact(Math.max(1, connectTimeout.toSeconds()));
         this.open = new OpenConnections(connectTimeout);
         HikariConfig config = new HikariConfig();
@@ -57,6 +61,15 @@ public final class Database implements AutoCloseable {
         config.setInitializationFailTimeout(-1);
         config.setIdleTimeout(TimeUnit.MINUTES.toMillis(1));
         this.pool = new HikariDataSource(config);
+    }
+
+    /**
+     * While a node starts, a server that has accepted a connection may take as long for the login as for a query: the driver's
+     * code is cold, and a failure would end the node.
+     */
+    public void starting(boolean now) {
+        starting = now;
+        pool.setConnectionTimeout(connectTimeout.toMillis());
     }
 
     /** A pooled connection, in auto-commit mode. */
@@ -130,13 +143,13 @@ public final class Database implements AutoCloseable {
      * @throws SQLException if it does not answer in time, or is not suitable
      */
     public void migrate(Duration patience) throws SQLException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        ElasticDeadline deadline = ElasticDeadline.after(patience);
         while (true) {
             try {
                 ask();
                 break;
             } catch (SQLException e) {
-                if (System.nanoTime() > deadline) {
+                if (deadline.hasPassed()) {
                     throw new SQLException(
                             "the database did not answer within " + patience + ": " + address.get() + ": "
                                     + Failures.text(e),
@@ -144,6 +157,9 @@ public final class Database implements AutoCloseable {
                 }
             }
             LockSupport.parkNanos(RETRY_NANOS);
+        }
+        if (starting) {
+            pool.setConnectionTimeout(Math.max(connectTimeout.toMillis(), TimeUnit.SECONDS.toMillis(ANSWER_SECONDS)));
         }
         ServerCheck.run(this::dedicated);
         Migrations.run(pool, new FailoverDataSource(() -> source(LONG_WORK_SECONDS), open));
@@ -184,7 +200,7 @@ public final class Database implements AutoCloseable {
         source.setConnectTimeout(connectSeconds);
         // With several servers, each failed one may use up its share of the time; otherwise the last one would never be
         // tried.
-        source.setLoginTimeout(connectSeconds * (source.getServerNames().length + 1));
+        source.setLoginTimeout(connectSeconds * (source.getServerNames().length + 1) + (starting ? ANSWER_SECONDS : 0));
         if (!now.jdbcUrl().contains("hostRecheckSeconds")) {
             source.setHostRecheckSeconds(HOST_RECHECK_SECONDS);
         }

@@ -2,6 +2,7 @@ package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
 import dev.troupe.protocol.time.BackOff;
@@ -112,9 +113,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
         synchronized (this) {
             ProcessHandle process = server.process();
             if (!ProcessExit.hasEnded(process)) {
-                user.run(List.of(
-                        program("pg_ctl"), "stop", "--pgdata=" + data, "--mode=fast", "--wait", "--timeout=30"));
-                awaitEnd(process); // pg_ctl waits only for the removal of the pid file, which happens a moment earlier
+                user.run(List.of(program("pg_ctl"), "stop", "--pgdata=" + data, "--mode=fast", "--no-wait"));
+                awaitEnd(process);
             }
         }
     }
@@ -144,8 +144,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private static void awaitEnd(ProcessHandle server) throws IOException {
-        if (!ProcessExit.await(server, STOP_LIMIT)) {
-            throw new IOException("the embedded database, pid " + server.pid() + ", does not stop");
+        ElasticDeadline deadline = ElasticDeadline.after(STOP_LIMIT, server);
+        while (!ProcessExit.await(server, Duration.ofSeconds(1))) {
+            if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
+                throw new IOException("the embedded database, pid " + server.pid() + ", does not stop");
+            }
         }
     }
 
@@ -168,8 +171,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private PostmasterFile adoptOrStart() throws IOException {
-        long deadline = System.nanoTime() + settings.startTimeout().toNanos();
         Optional<PostmasterFile> running = PostmasterFile.read(data);
+        ElasticDeadline deadline = ElasticDeadline.after(
+                settings.startTimeout(), running.map(PostmasterFile::process).orElseGet(ProcessHandle::current));
         if (running.isPresent()) {
             LOG.info(
                     "adopting the embedded PostgreSQL, pid {}",
@@ -181,7 +185,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 return awaitReady(launch(), deadline);
             } catch (ServerDied e) {
                 // Child processes of a killed predecessor use its shared memory for a moment.
-                if (System.nanoTime() > deadline) {
+                if (deadline.hasPassed()) {
                     throw e;
                 }
                 LockSupport.parkNanos(RETRIES.first().toNanos());
@@ -208,7 +212,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 .start();
     }
 
-    private PostmasterFile awaitReady(@Nullable Process started, long deadline) throws IOException {
+    private PostmasterFile awaitReady(@Nullable Process started, ElasticDeadline deadline) throws IOException {
         while (true) {
             Optional<PostmasterFile> current = PostmasterFile.read(data);
             boolean ours = current.isPresent()
@@ -219,7 +223,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             if (started == null ? current.isEmpty() : !started.isAlive()) {
                 throw new ServerDied("the embedded PostgreSQL exited during its start: " + endOfLog());
             }
-            if (System.nanoTime() > deadline) {
+            if (deadline.hasPassed()) {
                 throw new IOException("the embedded PostgreSQL was not ready in time: " + endOfLog());
             }
             LockSupport.parkNanos(READY_POLL_NANOS);

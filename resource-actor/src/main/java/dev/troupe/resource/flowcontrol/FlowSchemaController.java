@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
@@ -67,6 +68,14 @@ public final class FlowSchemaController implements Reconciler<ResourceKey> {
     @Override
     public void synced(Consumer<ResourceKey> queue) {
         defaults.keySet().forEach(queue);
+    }
+
+    @Override
+    public Optional<String> unfinished() {
+        return defaults.keySet().stream()
+                .filter(key -> DefaultFlowControl.isMandatory(key) && !objects.containsKey(key))
+                .findAny()
+                .map(key -> key + " does not exist yet");
     }
 
     @Override
