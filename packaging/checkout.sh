@@ -1,7 +1,9 @@
+# shellcheck shell=bash
 # The launcher's functions for checkouts: they find a JDK, install missing host packages, build Troupe and run the
 # commands for developers. `troupe` reads this file.
 jdk_wanted=25
-target=$root/app/target
+target=${root:?}/app/target
+java=() # set by the launcher's prepare
 
 # Each build copies the program to a new folder, and this link points to the newest one. So a build never changes the
 # files of a running command or node.
@@ -176,8 +178,11 @@ make_cache() {
   ensure_user
   say "preparing the JVM's cache (once after a build; takes about a minute)"
   prepare dev.troupe.app.Main
-  "${java[@]}" train || say "could not create one of the JVM's caches, so nodes or commands start slowly; see $program/train.log"
-  touch "$program/trained"
+  if "${java[@]}" train; then
+    touch "$program/trained"
+  else
+    say "without the JVM's caches, nodes and commands start slowly. The next start tries again, unless TROUPE_CACHE=no is set"
+  fi
 }
 
 # shell_files: all shell scripts of the repository, with any file name.

@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# Creates an archive, a Debian package and, if rpmbuild is installed, an RPM for this architecture in dist/. `./troupe
-# package` builds the program and then runs this script, with JAVA_HOME set to the JDK.
+# Creates an archive, a Debian package and, if rpmbuild is installed, an RPM for this architecture. `./troupe package`
+# builds the program and then runs this script, with JAVA_HOME set to the JDK.
+#
+#   package.sh [FOLDER]     FOLDER must be empty or missing; without it, dist/ is replaced
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(dirname "$here")
-dist=$root/dist
+dist=${1:-$root/dist}
 
 # The modules that jdeps reports, except those for unused parts of libraries (java.desktop, java.compiler), and modules
 # that are loaded by name at run time: elliptic curves, Kerberos for the database, jar file systems.
@@ -32,7 +34,8 @@ make_program() {
   chmod -R u+w,go=rX "$program"
   say "preparing the JVM's cache (takes about a minute)"
   "$program/troupe" train || {
-    cat "$program/train.log" >&2
+    mv "$program/train.log" "$dist/"
+    say "the training run failed; its log is now $dist/train.log"
     exit 1
   }
   rm -f "$program/train.log"
@@ -126,7 +129,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/troupe-package.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 chmod 755 "$work"
 program=$work/troupe-$version
-rm -rf "$dist"
+[ $# -gt 0 ] || rm -rf "$dist"
 mkdir -p "$dist" "$program"
 umask 022
 

@@ -1,11 +1,13 @@
 package dev.troupe.app.aotcache;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Failures;
 import dev.troupe.app.node.NodeServer;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
+import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -40,8 +42,7 @@ public final class TrainRunCommand implements Callable<Integer> {
         new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, FEW_OBJECTS).objects();
         TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2, MANY_OBJECTS);
         workload.objects();
-        // If this fails, nodes still get their cache; train reports the missing one.
-        TrainingRun.create(TrainClientCommand.cache(), Redirect.INHERIT, "train-client", directory.toString(), server);
+        trainClient(server);
         DatabaseAddress database =
                 EmbeddedPostgres.running(directory.resolve("database")).orElseThrow();
         NodeServer second = start(
@@ -60,6 +61,16 @@ public final class TrainRunCommand implements Callable<Integer> {
         TrainingClasses.load(directory);
         node.stop();
         return 0;
+    }
+
+    /** If this fails, nodes still get their cache; train reports the missing one. */
+    private void trainClient(String server) throws InterruptedException {
+        try {
+            TrainingRun.create(
+                    TrainClientCommand.cache(), Redirect.INHERIT, "train-client", directory.toString(), server);
+        } catch (IOException e) {
+            System.err.println("troupe: " + Failures.text(e));
+        }
     }
 
     private NodeServer start(int number, Pki identities, Map<String, String> database) throws Exception {
@@ -100,6 +111,8 @@ public final class TrainRunCommand implements Callable<Integer> {
         settings.put("troupe.node-access.port", 0);
         settings.put("pekko.remote.artery.canonical.port", 0);
         settings.put("pekko.coordinated-shutdown.exit-jvm", "off");
+        // Both nodes are in this JVM: silence only means that the machine is busy.
+        settings.put("pekko.cluster.failure-detector.acceptable-heartbeat-pause", "1h");
         settings.put(
                 "troupe.persistence.embedded.directory",
                 directory.resolve("database").toString());

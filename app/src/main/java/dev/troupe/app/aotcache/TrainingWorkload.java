@@ -1,10 +1,13 @@
 package dev.troupe.app.aotcache;
 
+import dev.troupe.api.Failures;
 import dev.troupe.pki.Pki;
+import dev.troupe.protocol.process.ElasticDeadline;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -18,6 +21,8 @@ import java.util.concurrent.Future;
 /** The requests of a training run: a little of everything that a cluster does in its first minute. */
 final class TrainingWorkload {
     private static final int CLIENTS = 16;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(500);
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String POD = """
@@ -49,7 +54,6 @@ final class TrainingWorkload {
         this.server = server;
         this.client = HttpClient.newBuilder()
                 .sslContext(identities.admin().tls(identities.authority().self().certificate(), InstantSource.system()))
-                .connectTimeout(Duration.ofSeconds(5))
                 .version(version)
                 .build();
     }
@@ -112,7 +116,7 @@ final class TrainingWorkload {
 
     private void send(String method, String path, String body, String type) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
-                .timeout(Duration.ofSeconds(30))
+                .timeout(PATIENCE)
                 .method(
                         method,
                         body.isEmpty()
@@ -122,15 +126,38 @@ final class TrainingWorkload {
             request.header("Content-Type", type);
         }
         try {
-            int status = client.send(request.build(), BodyHandlers.ofString()).statusCode();
-            if (status >= 400) {
-                throw new IllegalStateException(method + " " + path + " returned " + status);
-            }
+            send(request.build());
         } catch (IOException e) {
-            throw new IllegalStateException(method + " " + path, e);
+            throw new IllegalStateException(method + " " + path + " failed: " + Failures.text(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Repeats the request while the node is too slow for it. */
+    private void send(HttpRequest request) throws IOException, InterruptedException {
+        ElasticDeadline deadline = ElasticDeadline.after(PATIENCE);
+        for (boolean repeated = false; ; repeated = true) {
+            HttpResponse<String> response = null;
+            try {
+                response = client.send(request, BodyHandlers.ofString());
+            } catch (IOException e) {
+                if (deadline.hasPassed()) {
+                    throw e;
+                }
+            }
+            if (response != null) {
+                int status = response.statusCode();
+                // An attempt that was answered with a timeout may have created or deleted the object.
+                if (status < 400 || (repeated && (status == 404 || status == 409))) {
+                    return;
+                }
+                if ((status < 500 && status != 429) || deadline.hasPassed()) {
+                    throw new IOException("status " + status + ": " + response.body());
+                }
+            }
+            Thread.sleep(PAUSE);
         }
     }
 }

@@ -250,6 +250,20 @@ class LauncherTest {
     }
 
     @Test
+    void trainsUntilATrainingSucceeds() throws Exception {
+        Result result = afterBuild("""
+            unset TROUPE_BUILD
+            say() { :; }
+            ensure_user() { :; }
+            attempt() { echo "$outcome"; [ "$outcome" = succeeds ]; }
+            prepare() { java=(attempt); }
+            program=$target/lib
+            for outcome in fails succeeds superfluous; do train; done
+            """);
+        assertThat(result.out()).as(result.err()).isEqualTo("fails\nsucceeds\n");
+    }
+
+    @Test
     void everyCommandTellsItsUsage() throws Exception {
         for (String command : List.of("up", "init", "history compact", "image make", "kubectl", "restore")) {
             List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
