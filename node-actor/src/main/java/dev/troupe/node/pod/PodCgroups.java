@@ -225,6 +225,17 @@ public final class PodCgroups {
         return found;
     }
 
+    /** A runtime that gives up on a slow start may leave a process behind, which it no longer knows. */
+    private static void killMembers(Path group) {
+        try {
+            for (String pid : Files.readAllLines(group.resolve("cgroup.procs"))) {
+                ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the processes of cgroup " + group, e);
+        }
+    }
+
     private static void removeTree(Path group) {
         try (Stream<Path> children = Files.list(group)) {
             children.filter(Files::isDirectory).forEach(PodCgroups::removeTree);
@@ -241,6 +252,7 @@ public final class PodCgroups {
                 if (i == BUSY_RETRIES) {
                     throw new UncheckedIOException(e);
                 }
+                killMembers(group);
                 // A process that was just killed still counts until its parent has waited for it.
                 LockSupport.parkNanos(BUSY_RETRY_MILLIS * 1_000_000);
             }

@@ -230,9 +230,9 @@ public final class StepRunner {
             }
             case PodAction.Resize resize -> subject.events().warning("ResizeError", "Pod resize error: " + message);
             case PodAction.CheckStorage check -> {}
-            case PodAction.RemoveSandbox remove -> {}
+            case PodAction.RemoveSandbox _, PodAction.CleanUp _ ->
+                subject.events().warning("FailedKillPod", "error removing pod: " + message);
             case PodAction.RemoveContainer remove -> {}
-            case PodAction.CleanUp cleanUp -> {}
             case PodAction.DeleteObject delete -> {}
         }
         return new Outcome.Failed(message);

@@ -1,6 +1,7 @@
 package dev.troupe.node.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.troupe.node.port.LinuxResources;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +46,20 @@ class ITPodPidsLimit {
         } finally {
             neighbour.descendants().forEach(ProcessHandle::destroyForcibly);
             neighbour.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aProcessThatTheRuntimeHasLostDoesNotKeepThePodFromLeaving() throws Exception {
+        cgroups.create(pod, NO_LIMITS);
+        cgroups.createContainer(pod, "one");
+        Path group = PIDS.resolve(pod.substring(1));
+        Process lost = enter(group.resolve("one"), "echo in; exec sleep 1000");
+        try {
+            await().ignoreExceptions().untilAsserted(() -> cgroups.remove(root, "uid-1"));
+            assertThat(group).doesNotExist();
+        } finally {
+            lost.destroyForcibly().waitFor();
         }
     }
 
