@@ -142,7 +142,7 @@ final class AdmissionTest {
     @Test
     void podsStayForAMomentOnANodeThatIsLost() throws Exception {
         String notReady = "{\"key\":\"node.kubernetes.io/not-ready\",\"operator\":\"Exists\","
-                + "\"effect\":\"NoExecute\",\"tolerationSeconds\":2}";
+                + "\"effect\":\"NoExecute\",\"tolerationSeconds\":300}";
         String unreachable = notReady.replace("not-ready", "unreachable");
         assertThat(tolerations("t-none", "")).isEqualTo("[" + notReady + "," + unreachable + "]");
         String own = notReady.replace(":2}", ":60}");
@@ -181,10 +181,10 @@ final class AdmissionTest {
                 new ResourceKey("pods", "default", "a-filled"),
                 pod -> pod.path("spec")
                         .path("tolerations")
-                        .forEach(each -> ((ObjectNode) each).put("tolerationSeconds", 300)));
+                        .forEach(each -> ((ObjectNode) each).put("tolerationSeconds", 2)));
         assertThat(applied("a-filled", ""))
                 .as("the setting has changed since")
-                .allMatch(each -> each.path("tolerationSeconds").asInt() == 300)
+                .allMatch(each -> each.path("tolerationSeconds").asInt() == 2)
                 .hasSize(2);
         String own = "{\"key\":\"disk\",\"operator\":\"Exists\"}";
         tolerations("a-own", own);

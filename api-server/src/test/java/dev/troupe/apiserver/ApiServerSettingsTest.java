@@ -65,7 +65,7 @@ final class ApiServerSettingsTest {
               min-watch-duration = 1 m
               watch-queue-events = 7
               full-access-groups = ["a", "b"]
-              default-toleration-seconds = 300
+              default-toleration-seconds = 2
               always-pull-images = true
               limits {
                 connections = 10
@@ -101,7 +101,7 @@ final class ApiServerSettingsTest {
                         60,
                         7,
                         Set.of("a", "b"),
-                        new AdmissionSettings(300, true),
+                        new AdmissionSettings(2, true),
                         new LimitSettings(
                                 10,
                                 Duration.ofSeconds(1),

@@ -6,7 +6,6 @@ import dev.troupe.lifecycle.lease.WorkerHeartbeats;
 import dev.troupe.lifecycle.plan.NodeReachability;
 import dev.troupe.protocol.node.NodeLease;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,7 +47,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
     private final Map<String, Fencing> fencings = new HashMap<>();
     private Consumer<NodeLeaseVoter.Command> voters = command -> {};
     private @Nullable ActorRef<NodeLeaseVoter.Fenced> promises;
-    private @Nullable Instant listened;
+    private long listenedNanos = System.nanoTime();
 
     private record State(boolean acting, NodeReachability reachability, boolean fenced) {}
 
@@ -71,7 +70,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
     synchronized void promised(NodeLeaseVoter.Fenced fenced) {
         Fencing fencing = fencings.get(fenced.node());
         if (fencing != null) {
-            fencing.promised(fenced.registry(), controlNodes(), clock.instant());
+            fencing.promised(fenced.registry(), controlNodes(), System.nanoTime());
         }
     }
 
@@ -85,23 +84,34 @@ final class ClusterNodeMonitor implements NodeMonitor {
 
     /** The nodes whose state has changed since the last call, also fenced nodes that have no Node object. */
     synchronized List<String> changed(Collection<String> nodes) {
-        Instant now = clock.instant();
-        if (listened != null && Duration.between(listened, now).compareTo(STOOD_STILL) > 0) {
-            workers.stoodStill();
-        }
-        listened = now;
+        noticePause();
         Set<String> known = new HashSet<>(nodes);
         known.addAll(fencings.keySet());
         states.keySet().retainAll(known);
         boolean acting = isActing();
         List<String> changed = new ArrayList<>();
         for (String node : known) {
-            State state = new State(acting, reachability(node), isFenced(node));
+            State state =
+                    new State(acting, reachability(node), withoutLease(node).isPresent());
             if (!state.equals(states.put(node, state))) {
                 changed.add(node);
             }
         }
         return changed;
+    }
+
+    /** Comes before every judgement, because after a pause any message may be the first. */
+    private void noticePause() {
+        long now = System.nanoTime();
+        Duration pause = Duration.ofNanos(now - listenedNanos);
+        listenedNanos = now;
+        if (pause.compareTo(STOOD_STILL) > 0) {
+            workers.stoodStill(pause);
+        }
+        if (pause.compareTo(settings.fenceLasting().dividedBy(2)) > 0) {
+            // The voters may have dropped the fences meanwhile.
+            fencings.replaceAll((node, outdated) -> new Fencing());
+        }
     }
 
     /** Fences last for a limited time in the voters, so they are repeated. */
@@ -115,11 +125,25 @@ final class ClusterNodeMonitor implements NodeMonitor {
 
     @Override
     public synchronized NodeReachability reachability(String node) {
+        noticePause();
         CurrentClusterState state = cluster.state();
         Optional<NodeReachability> worker = MemberDepartures.isMember(node, state)
                 ? Optional.empty()
                 : workers.presence(node, settings.workerPatience(), settings.restartGrace());
         return worker.orElseGet(() -> departures.presence(node, state, clock.instant()));
+    }
+
+    @Override
+    public synchronized Optional<Duration> silence(String node) {
+        if (MemberDepartures.isMember(node, cluster.state())) {
+            return reachability(node) == NodeReachability.HERE
+                    ? Optional.empty()
+                    : Optional.of(settings.workerPatience());
+        }
+        // When the first of several nodes is lost, the others of the same outage have been silent for almost as long.
+        return workers.silence(node)
+                .or(() -> Optional.of(departures.absence(node, clock.instant())))
+                .filter(time -> time.compareTo(settings.workerPatience().dividedBy(2)) > 0);
     }
 
     @Override
@@ -143,9 +167,10 @@ final class ClusterNodeMonitor implements NodeMonitor {
     }
 
     @Override
-    public synchronized boolean isFenced(String node) {
-        Fencing fencing = fencings.get(node);
-        return fencing != null && fencing.isOver(settings.duration().plus(settings.margin()), clock.instant());
+    public synchronized Optional<Duration> withoutLease(String node) {
+        noticePause();
+        return Optional.ofNullable(fencings.get(node))
+                .flatMap(fencing -> fencing.over(settings.duration().plus(settings.margin()), System.nanoTime()));
     }
 
     @Override
@@ -155,14 +180,17 @@ final class ClusterNodeMonitor implements NodeMonitor {
         }
         CurrentClusterState state = cluster.state();
         Member oldest = null;
+        int reachable = 0;
         for (Member member : state.getMembers()) {
             boolean counts =
                     member.hasRole(CONTROL_ROLE) && !state.getUnreachable().contains(member);
+            reachable += counts ? 1 : 0;
             if (counts && (oldest == null || member.isOlderThan(oldest))) {
                 oldest = member;
             }
         }
-        return cluster.selfMember().equals(oldest);
+        // A control node that is cut off finds the others unreachable a moment before its lease ends.
+        return cluster.selfMember().equals(oldest) && 2 * reachable >= controlNodes();
     }
 
     private int controlNodes() {

@@ -1,10 +1,10 @@
 package dev.troupe.lifecycle;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The fencing of one node: the control nodes that have agreed not to renew its lease, and the time when the lease has
@@ -12,20 +12,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fencing {
     private final Set<String> promised = new HashSet<>();
-    private @Nullable Instant majoritySince;
+    private OptionalLong majoritySinceNanos = OptionalLong.empty();
 
     /**
      * @param registry the address of the control node that agrees
+     * @param nowNanos the time of a monotonic clock
      */
-    void promised(String registry, int controlNodes, Instant now) {
+    void promised(String registry, int controlNodes, long nowNanos) {
         promised.add(registry);
-        if (majoritySince == null && 2 * promised.size() > controlNodes) {
-            majoritySince = now;
+        if (majoritySinceNanos.isEmpty() && 2 * promised.size() > controlNodes) {
+            majoritySinceNanos = OptionalLong.of(nowNanos);
         }
     }
 
-    /** Whether the node has certainly stopped what may run only once. */
-    boolean isOver(Duration leaseAndMargin, Instant now) {
-        return majoritySince != null && !now.isBefore(majoritySince.plus(leaseAndMargin));
+    /** The time since the lease and its margin have certainly ended; empty before that. */
+    Optional<Duration> over(Duration leaseAndMargin, long nowNanos) {
+        return majoritySinceNanos.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(nowNanos - majoritySinceNanos.getAsLong())
+                                .minus(leaseAndMargin))
+                        .filter(time -> !time.isNegative());
     }
 }

@@ -14,6 +14,9 @@ final class MemberDepartures {
     /** Prefix of the member role that contains the node's name. */
     static final String NAME_ROLE = "name-";
 
+    /** How long a node that this control node has never heard of is only away. */
+    private static final Duration FIRST_CONTACT = Duration.ofSeconds(60);
+
     private final Instant begun;
     private final Duration joinGrace;
     private final Duration restartGrace;
@@ -59,6 +62,12 @@ final class MemberDepartures {
         return false;
     }
 
+    /** The time since the node left, or since this node started to watch. */
+    Duration absence(String node, Instant now) {
+        Departure departure = departures.get(node);
+        return Duration.between(departure == null ? begun : departure.at(), now);
+    }
+
     NodeReachability presence(String node, ClusterEvent.CurrentClusterState state, Instant now) {
         for (Member member : state.getMembers()) {
             if (member.hasRole(NAME_ROLE + node)) {
@@ -68,9 +77,9 @@ final class MemberDepartures {
         Departure departure = departures.get(node);
         if (departure == null) {
             if (now.isBefore(begun.plus(joinGrace))) {
-                return NodeReachability.HERE;
+                return NodeReachability.UNKNOWN;
             }
-            return now.isBefore(begun.plus(restartGrace)) ? NodeReachability.AWAY : NodeReachability.LOST;
+            return now.isBefore(begun.plus(FIRST_CONTACT)) ? NodeReachability.AWAY : NodeReachability.LOST;
         }
         boolean expected = departure.graceful() && now.isBefore(departure.at().plus(restartGrace));
         return expected ? NodeReachability.AWAY : NodeReachability.LOST;

@@ -9,9 +9,11 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.Reconciler;
 import dev.troupe.lifecycle.lease.LeaseSettings;
 import dev.troupe.lifecycle.lease.WorkerHeartbeats;
+import dev.troupe.lifecycle.plan.Brake;
 import dev.troupe.lifecycle.plan.NodeHealthPlan;
 import dev.troupe.lifecycle.plan.NodeLeasePlan;
 import dev.troupe.lifecycle.plan.NodeReachability;
+import dev.troupe.lifecycle.plan.NodeSummary;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -45,6 +47,8 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
     private final Duration lease;
     private final LostNodePods pods;
     private final Map<String, StoredObject> nodes = new HashMap<>();
+    private final Map<String, NodeSummary> summaries = new HashMap<>();
+    private final EvictionBrakes brakes;
 
     /**
      * @param lease the duration of a node's lease
@@ -55,6 +59,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         this.monitor = monitor;
         this.workers = workers;
         this.lease = lease;
+        this.brakes = new EvictionBrakes(summaries.values(), monitor, context.clock());
         this.pods = new LostNodePods(context, new ObjectWriter(context, LostNodePods.COMPONENT), monitor);
     }
 
@@ -88,9 +93,11 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         }
         if (change.type() == Change.Type.DELETED) {
             nodes.remove(key.name());
+            summaries.remove(key.name());
             workers.forget(key.name());
         } else {
             nodes.put(key.name(), change.object());
+            summaries.put(key.name(), NodeSummary.of(change.object()));
         }
         queue.accept(key);
     }
@@ -111,14 +118,16 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
             return pods.reconcile(key);
         }
         StoredObject node = nodes.get(key.name());
-        if (node == null) {
+        NodeSummary summary = summaries.get(key.name());
+        if (node == null || summary == null) {
             return pods.reconcileMissing(key);
         }
-        if (!isManaged(node)) {
+        if (!summary.managed()) {
             return ReconcileResult.nothing();
         }
         keepLocated(key);
-        CompletionStage<ReconcileResult> written = monitor.isActing() ? reconcile(node) : ReconcileResult.nothing();
+        CompletionStage<ReconcileResult> written =
+                monitor.isActing() ? reconcile(node, summary) : ReconcileResult.nothing();
         return written.thenApply(result -> result.and(new ReconcileResult(0, null, LOOK_EVERY, false)));
     }
 
@@ -130,21 +139,29 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         context.objects().get(key).whenComplete((found, unanswered) -> {});
     }
 
-    /** Whether an agent of Troupe runs on the node; others were created manually. */
-    private static boolean isManaged(StoredObject node) {
-        return node.tree().at("/status/nodeInfo/kubeletVersion").asText().contains("troupe");
-    }
-
     /** Compares a Node object with the actual state of the node. */
-    private CompletionStage<ReconcileResult> reconcile(StoredObject node) {
+    private CompletionStage<ReconcileResult> reconcile(StoredObject node, NodeSummary summary) {
         String name = node.key().name();
         NodeReachability reachability = monitor.reachability(name);
         if (reachability == NodeReachability.HERE) {
-            monitor.unfence(name);
-        } else {
+            brakes.release(name);
+            if (!pods.isReplacing(name)) {
+                monitor.unfence(name);
+            }
+        } else if (reachability != NodeReachability.UNKNOWN) {
             monitor.fence(name);
         }
-        return ReconcileResult.all(List.of(createMissingLease(node), updateHealth(node, reachability)));
+        Brake brake = reachability == NodeReachability.LOST ? brakes.of(name) : Brake.NONE;
+        if (brake != Brake.NONE && (summary.unknownSince() == null || summary.hasUnreachableTaint("NoExecute"))) {
+            String message =
+                    "Many nodes do not answer, so the pods of this one are neither replaced nor evicted. If its"
+                            + " machine is off, give it the taint node.kubernetes.io/out-of-service";
+            context.events().record(node, "", "Warning", "FailoverSuspended", message, COMPONENT);
+        }
+        // A node that is not to be emptied gets the taints of one that will return.
+        boolean spared = reachability == NodeReachability.LOST && (brake != Brake.NONE || !brakes.mayEvict(summary));
+        return ReconcileResult.all(
+                List.of(createMissingLease(node), updateHealth(node, spared ? NodeReachability.AWAY : reachability)));
     }
 
     private CompletionStage<ReconcileResult> createMissingLease(StoredObject node) {
@@ -172,8 +189,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
     @Override
     public void reconciled(ResourceKey key, ReconcileResult result, Consumer<ResourceKey> queue) {
         if (key.resource().equals(Resources.NODES)) {
-            StoredObject node = nodes.get(key.name());
-            if (pods.update(key.name(), node == null, node != null && isManaged(node))) {
+            if (pods.update(key.name(), summaries.get(key.name()), () -> brakes.of(key.name()))) {
                 context.feed().list(FeedFilter.of(Resources.PODS).onNode(key.name())).objects().stream()
                         .map(StoredObject::key)
                         .forEach(queue);

@@ -1,6 +1,8 @@
 package dev.troupe.lifecycle;
 
 import dev.troupe.lifecycle.plan.NodeReachability;
+import java.time.Duration;
+import java.util.Optional;
 
 /** The state of all nodes as this control node sees it. Thread-safe. */
 interface NodeMonitor {
@@ -9,12 +11,15 @@ interface NodeMonitor {
 
     NodeReachability reachability(String node);
 
+    /** How long the node has been silent; empty if it has answered lately. A node is silent before it is lost. */
+    Optional<Duration> silence(String node);
+
     /** Stops renewals of the node's lease. */
     void fence(String node);
 
     /** Permits renewals of the node's lease again. */
     void unfence(String node);
 
-    /** Whether a fenced node has certainly stopped its exclusive pods. */
-    boolean isFenced(String node);
+    /** How long a fenced node has certainly been without a lease; empty while its lease may last. */
+    Optional<Duration> withoutLease(String node);
 }

@@ -3,33 +3,32 @@ package dev.troupe.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class FencingTest {
     private static final Duration LEASE = Duration.ofSeconds(6);
-    private static final Instant BEGIN = Instant.parse("2026-11-25T12:00:00Z");
+
+    /** The clock overflows on the way. */
+    private static long at(int seconds) {
+        return Long.MAX_VALUE + Duration.ofSeconds(seconds - 3L).toNanos();
+    }
 
     @Test
-    void isOverALeaseAfterAMajorityHasPromised() {
+    void overALeaseAfterAMajorityHasPromised() {
         Fencing fencing = new Fencing();
-        fencing.promised("a", 3, BEGIN);
-        fencing.promised("a", 3, BEGIN.plusSeconds(1));
-        assertThat(fencing.isOver(LEASE, BEGIN.plusSeconds(60)))
-                .as("one of three, twice")
-                .isFalse();
-        fencing.promised("b", 3, BEGIN.plusSeconds(2));
-        assertThat(fencing.isOver(LEASE, BEGIN.plusSeconds(7))).isFalse();
-        fencing.promised("c", 3, BEGIN.plusSeconds(8));
-        assertThat(fencing.isOver(LEASE, BEGIN.plusSeconds(8)))
-                .as("counted from the majority")
-                .isTrue();
+        fencing.promised("a", 3, at(0));
+        fencing.promised("a", 3, at(1));
+        assertThat(fencing.over(LEASE, at(60))).as("one of three, twice").isEmpty();
+        fencing.promised("b", 3, at(2));
+        assertThat(fencing.over(LEASE, at(7))).isEmpty();
+        fencing.promised("c", 3, at(8));
+        assertThat(fencing.over(LEASE, at(8))).as("counted from the majority").contains(Duration.ZERO);
     }
 
     @Test
     void halfIsNoMajority() {
         Fencing fencing = new Fencing();
-        fencing.promised("a", 2, BEGIN);
-        assertThat(fencing.isOver(LEASE, BEGIN.plusSeconds(60))).isFalse();
+        fencing.promised("a", 2, at(0));
+        assertThat(fencing.over(LEASE, at(60))).isEmpty();
     }
 }

@@ -7,128 +7,18 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.controller.ReconcileResult;
-import dev.troupe.controller.WorkQueue;
-import dev.troupe.lifecycle.lease.WorkerHeartbeats;
 import dev.troupe.lifecycle.plan.NodeReachability;
-import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
-import dev.troupe.protocol.time.BackOff;
 import dev.troupe.testkit.Builders;
-import dev.troupe.testkit.InMemoryCluster;
-import dev.troupe.testkit.ManualClock;
-import dev.troupe.testkit.RecordedEvents;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class NodeLifecycleControllerTest {
-    private static final ResourceKey NODE = ResourceKey.clusterScoped(Resources.NODES, "node-1");
-
-    private final ManualClock clock = new ManualClock();
-    private final InMemoryCluster cluster = new InMemoryCluster(clock);
-    private final Map<String, NodeReachability> reachability = new HashMap<>();
-    private final Set<String> fencing = new HashSet<>();
-    private final Set<String> fenced = new HashSet<>();
-    private final WorkQueue<ResourceKey> queue = new WorkQueue<>("test", BackOff.USUAL, clock);
-    private final NodeLifecycleController controller;
-
-    NodeLifecycleControllerTest() {
-        NodeMonitor monitor = new NodeMonitor() {
-            @Override
-            public boolean isActing() {
-                return true;
-            }
-
-            @Override
-            public NodeReachability reachability(String node) {
-                return reachability.getOrDefault(node, NodeReachability.HERE);
-            }
-
-            @Override
-            public void fence(String node) {
-                fencing.add(node);
-            }
-
-            @Override
-            public void unfence(String node) {
-                fencing.remove(node);
-            }
-
-            @Override
-            public boolean isFenced(String node) {
-                return fenced.contains(node);
-            }
-        };
-        var context = new Controller.Context(cluster, cluster, new RecordedEvents(), clock);
-        var workers = new WorkerHeartbeats(System::nanoTime);
-        controller = new NodeLifecycleController(context, monitor, workers, Duration.ofSeconds(6));
-        controller
-                .watched()
-                .forEach(filter -> cluster.subscribe(filter, 0, change -> controller.changed(change, queue::add)));
-    }
-
-    @BeforeEach
-    void start() {
-        cluster.create(node("node-1"));
-        cluster.create(Builders.pod("default", "kept").onNode("node-1"));
-        cluster.create(Builders.pod("default", "unbound"));
-    }
-
-    private static ObjectNode node(String name) {
-        ObjectNode node = Builders.node(name).tree();
-        node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0+troupe");
-        return node;
-    }
-
-    private void lose(String node) {
-        reachability.put(node, NodeReachability.LOST);
-        queue.add(ResourceKey.clusterScoped(Resources.NODES, node));
-        run();
-    }
-
-    private List<String> pods() {
-        return cluster.committed("pods").stream()
-                .map(StoredObject::key)
-                .map(ResourceKey::name)
-                .toList();
-    }
-
-    /** Reconciles everything that is due, as the loop does. */
-    private void run() {
-        for (ResourceKey key = queue.take(); key != null; key = queue.take()) {
-            ReconcileResult result =
-                    controller.reconcile(key).toCompletableFuture().join();
-            controller.reconciled(key, result, queue::add);
-            if (result.failed()) {
-                queue.failed(key);
-            } else {
-                queue.succeeded(key);
-                if (result.again() != null) {
-                    queue.addAfter(key, result.again());
-                }
-            }
-        }
-    }
-
-    private void pass(int seconds) {
-        run();
-        for (int i = 0; i < seconds; i++) {
-            clock.advance(Duration.ofSeconds(1));
-            run();
-        }
-    }
-
+class NodeLifecycleControllerTest extends LifecycleHarness {
     @Test
     void aLostNodeAndItsPodsAreNotReadyUntilItReturns() {
         cluster.edit(
@@ -178,7 +68,7 @@ class NodeLifecycleControllerTest {
         assertThat(fencing).contains("node-1");
         pass(30);
         assertThat(pods()).contains("once");
-        fenced.add("node-1");
+        fenced.put("node-1", clock.instant());
         pass(1);
         assertThat(pods()).containsExactlyInAnyOrder("kept", "unbound");
     }
@@ -202,7 +92,7 @@ class NodeLifecycleControllerTest {
         assertThat(orphan.at("/status/phase").asText()).isEqualTo("Failed");
         assertThat(Conditions.find(orphan, "DisruptionTarget").path("reason").asText())
                 .isEqualTo("DeletionByPodGC");
-        fenced.add("node-2");
+        fenced.put("node-2", clock.instant());
         pass(6);
         assertThat(pods()).containsExactlyInAnyOrder("kept", "unbound");
     }

@@ -5,6 +5,8 @@ import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.protocol.pod.NodeLost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,11 +82,12 @@ class ITNodeFailures {
         return SeveralNodes.isReady(api, node);
     }
 
-    /** The running pods of the Deployment that are not terminating, by node. */
+    /** The running pods of the Deployment that count as replicas, by node. */
     private Map<String, Set<String>> running() {
         Map<String, Set<String>> byNode = new TreeMap<>();
         for (JsonNode pod : api.get(PODS + "?labelSelector=app%3Dweb").json().path("items")) {
             if (pod.at("/status/phase").asText().equals("Running")
+                    && !Conditions.isTrue(pod, NodeLost.CONDITION)
                     && pod.at("/metadata/deletionTimestamp").isMissingNode()) {
                 byNode.computeIfAbsent(pod.at("/spec/nodeName").asText(), node -> new TreeSet<>())
                         .add(pod.at("/metadata/uid").asText());

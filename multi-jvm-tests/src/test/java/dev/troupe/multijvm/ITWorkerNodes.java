@@ -4,7 +4,9 @@ import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.app.local.ClusterDirectory;
+import dev.troupe.protocol.pod.NodeLost;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,6 +106,7 @@ class ITWorkerNodes {
         Map<String, Set<String>> byNode = new TreeMap<>();
         for (JsonNode pod : api.get(PODS + "?labelSelector=app%3D" + app).json().path("items")) {
             if (pod.at("/status/containerStatuses/0/ready").asBoolean()
+                    && !Conditions.isTrue(pod, NodeLost.CONDITION)
                     && pod.at("/metadata/deletionTimestamp").isMissingNode()) {
                 byNode.computeIfAbsent(pod.at("/spec/nodeName").asText(), node -> new TreeSet<>())
                         .add(pod.at("/status/containerStatuses/0/containerID").asText());

@@ -209,6 +209,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         NodeFacts facts = machine.facts(inventory.version().forNodeInfo(), inventory.status());
         services = NodeAgentDependencies.of(parts, facts, inventory.version(), admitted);
         register(inventory.version().forNodeInfo());
+        getContext().spawn(FenceKeeper.create(parts, services.fence()), "fence-keeper");
         getContext().spawn(Housekeeping.create(parts, machine), "housekeeping");
         ActorRef<EvictionRanking.Victim> victims =
                 getContext().messageAdapter(EvictionRanking.Victim.class, Evict::new);

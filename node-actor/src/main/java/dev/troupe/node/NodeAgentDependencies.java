@@ -25,9 +25,11 @@ import java.nio.file.Path;
  *
  * @param node the node's properties that its pods need
  * @param pods the dependencies of the workers
+ * @param fence decides whether exclusive pods may run
  * @param qosGroups to be updated when the node's pods have changed
  */
-record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods, QosGroupUpdater qosGroups) {
+record NodeAgentDependencies(
+        NodeContext node, PodWorkerDependencies pods, ExclusivePodFence fence, QosGroupUpdater qosGroups) {
 
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
@@ -50,6 +52,8 @@ record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods, QosGr
                 confinement,
                 features,
                 settings.paths());
+        ExclusivePodFence fence =
+                new ExclusivePodFence(settings.paths().state().resolve("exclusive"), parts.lease(), parts.feed());
         StepRunner steps = new StepRunner(
                 parts.runtime(),
                 parts.volumes(),
@@ -57,7 +61,7 @@ record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods, QosGr
                 new FeedObjectLookup(parts.feed()),
                 node,
                 new PodCgroups(settings.cgroupMount(), settings.singleProcessOomKill(), confinement.podPidsLimit()),
-                new ExclusivePodFence(settings.paths().state().resolve("exclusive"), parts.lease(), parts.feed()),
+                fence,
                 new PulledImages(settings.paths().state(), settings.imageVerification()),
                 parts.rotation(),
                 parts.clock(),
@@ -74,7 +78,7 @@ record NodeAgentDependencies(NodeContext node, PodWorkerDependencies pods, QosGr
                 parts.clock());
         QosGroupUpdater qosGroups =
                 new QosGroupUpdater(settings, facts.memoryBytes(), admitted::burstableMilliCpu, parts.blocking());
-        return new NodeAgentDependencies(node, pods, qosGroups);
+        return new NodeAgentDependencies(node, pods, fence, qosGroups);
     }
 
     private static String readIfThere(Path file) {

@@ -5,6 +5,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.RequestOrigin;
@@ -41,15 +42,15 @@ final class PodWriter {
         this.clock = clock;
     }
 
-    /** @param exclusive whether the pod must have stopped before another one may use its volumes elsewhere */
-    CompletionStage<WriteResponse> bind(PodInfo pod, String node, boolean exclusive) {
+    /** @param stopAfter not null if the pod must have stopped before another one may use its volumes elsewhere */
+    CompletionStage<WriteResponse> bind(PodInfo pod, String node, @Nullable StopAfter stopAfter) {
         ObjectNode binding = Json.object().put("apiVersion", "v1").put("kind", "Binding");
         ObjectNode metadata = binding.putObject("metadata")
                 .put("name", pod.key().name())
                 .put("namespace", pod.key().namespace())
                 .put("uid", pod.uid());
-        if (exclusive) {
-            metadata.putObject("annotations").put(ExclusivePods.ANNOTATION, "true");
+        if (stopAfter != null && !ExclusivePods.is(pod.object().view())) {
+            metadata.putObject("annotations").put(StopAfter.ANNOTATION, stopAfter.text());
         }
         binding.putObject("target").put("apiVersion", "v1").put("kind", "Node").put("name", node);
         // The binding belongs to the trace of the pod's creation.

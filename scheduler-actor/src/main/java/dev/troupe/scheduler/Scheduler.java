@@ -217,7 +217,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
         nominations.remove(pod.uid());
         nodes.putPod(pod, node);
         ActorRef<Command> self = getContext().getSelf();
-        writer.bind(pod, node, nodes.canVolumesMove(pod))
+        writer.bind(pod, node, nodes.canVolumesMove(pod) ? settings.stopAfter() : null)
                 .whenComplete((written, failure) -> self.tell(
                         new Command.Bound(pod, node, attempt, failure == null ? null : ObjectWriter.refusal(failure))));
     }

@@ -1,6 +1,8 @@
 package dev.troupe.scheduler;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.StopAfter;
+import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,13 +14,15 @@ import java.util.Map;
  * @param name it schedules the pods with this {@code spec.schedulerName}
  * @param percentageOfNodesToScore 1 to 100; 0 for a value that depends on the size of the cluster
  * @param weights of scores by name, if not the defaults
+ * @param stopAfter for pods with a volume that only one node may have, unless they choose
  */
 public record SchedulerSettings(
         String name,
         int percentageOfNodesToScore,
         BackOff backOff,
         Duration longestParking,
-        Map<String, Integer> weights) {
+        Map<String, Integer> weights,
+        StopAfter stopAfter) {
 
     public SchedulerSettings {
         if (percentageOfNodesToScore < 0 || percentageOfNodesToScore > 100) {
@@ -44,6 +48,7 @@ public record SchedulerSettings(
                 scheduler.getInt("percentage-of-nodes-to-score"),
                 new BackOff(scheduler.getDuration("first-backoff"), scheduler.getDuration("longest-backoff")),
                 scheduler.getDuration("longest-parking"),
-                weights);
+                weights,
+                ExclusivePods.parseDefault(config.getString(ExclusivePods.DEFAULT_SETTING)));
     }
 }

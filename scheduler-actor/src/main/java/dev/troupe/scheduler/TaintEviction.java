@@ -17,10 +17,12 @@ import dev.troupe.protocol.pod.DisruptionTarget;
 import dev.troupe.scheduler.plan.Eviction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaintEviction implements Reconciler<ResourceKey> {
     private static final String COMPONENT = "taint-eviction-controller";
+    private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+
+    /** An eviction that is this late shows that the control plane was away, and the taint may be outdated. */
+    private static final Duration LATE = Duration.ofSeconds(5);
+
+    /** The time that a node then gets to report. */
+    private static final Duration SECOND_CHANCE = Duration.ofSeconds(30);
 
     private final Controller.Context parts;
     private final ObjectWriter writer;
@@ -43,6 +52,9 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
     private final Map<ResourceKey, StoredObject> residents = new HashMap<>();
     /** Pods that do not tolerate their node, or only for a limited time. */
     private final Set<ResourceKey> expiring = new HashSet<>();
+
+    /** The new deadlines of late evictions. */
+    private final Map<ResourceKey, Instant> postponed = new HashMap<>();
 
     /** The NoExecute taints of a node, and when they were first seen. */
     private record Tainted(List<Taint> taints, Instant firstSeen) {}
@@ -118,6 +130,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
     private void forget(ResourceKey key, StoredObject pod) {
         residents.remove(key);
         expiring.remove(key);
+        postponed.remove(key);
         String node = pod.header().nodeName();
         Set<ResourceKey> others = byNode.get(node);
         if (others != null && others.remove(key) && others.isEmpty()) {
@@ -133,17 +146,31 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         }
         Instant deadline = deadline(resident);
         if (deadline == null) {
+            postponed.remove(key);
             if (expiring.remove(key)) {
                 record(resident, "Cancelling deletion of Pod ");
             }
             return ReconcileResult.nothing();
         }
         expiring.add(key);
-        Duration left = Duration.between(parts.clock().instant(), deadline);
+        Duration left = Duration.between(parts.clock().instant(), postponeIfLate(resident, deadline));
         if (left.isPositive()) {
             return CompletableFuture.completedFuture(ReconcileResult.again(left));
         }
         return evict(resident);
+    }
+
+    private Instant postponeIfLate(StoredObject pod, Instant deadline) {
+        Instant now = parts.clock().instant();
+        Instant due = Collections.max(List.of(deadline, postponed.getOrDefault(pod.key(), deadline)));
+        Tainted taints = Objects.requireNonNull(tainted.get(pod.header().nodeName()));
+        if (deadline.equals(Instant.MIN)
+                || due.plus(LATE).isAfter(now)
+                || taints.taints().stream().noneMatch(taint -> taint.key().equals(UNREACHABLE))) {
+            return due;
+        }
+        postponed.put(pod.key(), now.plus(SECOND_CHANCE));
+        return now.plus(SECOND_CHANCE);
     }
 
     private @Nullable Instant deadline(StoredObject pod) {

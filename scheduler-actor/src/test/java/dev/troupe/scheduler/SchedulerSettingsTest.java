@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.util.Map;
@@ -20,12 +21,14 @@ class SchedulerSettingsTest {
                         0,
                         new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(10)),
                         Duration.ofMinutes(5),
-                        Map.of()));
+                        Map.of(),
+                        StopAfter.NEVER));
     }
 
     @Test
     void readsEveryName() {
         Config config = ConfigFactory.parseString("""
+                troupe.default-stop-after = 0s
                 troupe.scheduler {
                   name = mine
                   percentage-of-nodes-to-score = 30
@@ -41,7 +44,8 @@ class SchedulerSettingsTest {
                         30,
                         new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(20)),
                         Duration.ofMinutes(1),
-                        Map.of("NodeResourcesFit", 5)));
+                        Map.of("NodeResourcesFit", 5),
+                        StopAfter.AT_ONCE));
     }
 
     @Test

@@ -96,6 +96,28 @@ class TaintEvictionTest {
     }
 
     @Test
+    void aTaintThatExpiredWhileTheControlPlaneWasAwayGetsTimeToGo() {
+        ResourceKey web = cluster.create(tolerating("web", 300)).key();
+        cluster.edit(
+                node,
+                tree -> Json.child(tree, "spec")
+                        .withArray("taints")
+                        .addObject()
+                        .put("key", "node.kubernetes.io/unreachable")
+                        .put("effect", "NoExecute")
+                        .put("timeAdded", ManualClock.START.minusSeconds(400).toString()));
+        ResourceKey probe =
+                cluster.create(Builders.pod("default", "probe").onNode("n1")).key();
+        await().until(() -> cluster.existing(probe).header().terminating());
+        assertThat(cluster.existing(web).header().terminating()).isFalse();
+        await().until(() -> {
+            clock.advance(Duration.ofSeconds(3));
+            return cluster.existing(web).header().terminating();
+        });
+        assertThat(clock.instant()).isAfterOrEqualTo(ManualClock.START.plusSeconds(30));
+    }
+
+    @Test
     void countsFromWhenTheTaintWasAdded() {
         cluster.edit(
                 node,

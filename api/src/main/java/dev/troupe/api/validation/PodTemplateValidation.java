@@ -21,7 +21,7 @@ final class PodTemplateValidation implements KindValidation {
         JsonNode metadata = Fields.object(template, "metadata");
         LabelRules.labels(metadata, "labels", path.child("labels"), errors);
         MetadataRules.annotations(metadata, path.child("annotations"), errors);
-        PodValidation.deletionCost(metadata, path.child("annotations"), errors);
+        PodValidation.annotations(metadata, path.child("annotations"), errors);
         JsonNode spec = Fields.object(template, "spec");
         Path specPath = path.child("spec");
         PodSpecRules.check(spec, "", false, specPath, errors);

@@ -2,6 +2,7 @@ package dev.troupe.api.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.StopAfter;
 
 /** Validates Pods. */
 final class PodValidation implements KindValidation {
@@ -15,7 +16,7 @@ final class PodValidation implements KindValidation {
     public void content(ObjectNode pod, Errors errors) {
         JsonNode metadata = Fields.object(pod, "metadata");
         JsonNode spec = Fields.object(pod, "spec");
-        deletionCost(metadata, Path.METADATA.child("annotations"), errors);
+        annotations(metadata, Path.METADATA.child("annotations"), errors);
         PodSpecRules.check(spec, Fields.text(metadata, "name"), true, Path.SPEC, errors);
         tokensNeedAccount(spec, errors);
     }
@@ -42,8 +43,17 @@ final class PodValidation implements KindValidation {
         PodStatusRules.check(old, next, errors);
     }
 
-    /** Checks the annotation with the cost of deleting a pod, which ReplicaSets use. */
-    static void deletionCost(JsonNode metadata, Path path, Errors errors) {
+    /** Checks the annotations of a pod or a template that controllers read. */
+    static void annotations(JsonNode metadata, Path path, Errors errors) {
+        deletionCost(metadata, path, errors);
+        JsonNode annotations = Fields.object(metadata, "annotations");
+        String stopAfter = Fields.text(annotations, StopAfter.ANNOTATION);
+        if (annotations.has(StopAfter.ANNOTATION) && StopAfter.parse(stopAfter).isEmpty()) {
+            errors.invalid(path.key(StopAfter.ANNOTATION), stopAfter, StopAfter.RULE);
+        }
+    }
+
+    private static void deletionCost(JsonNode metadata, Path path, Errors errors) {
         String key = "controller.kubernetes.io/pod-deletion-cost";
         JsonNode annotations = Fields.object(metadata, "annotations");
         if (!annotations.has(key)) {

@@ -126,7 +126,7 @@ public final class Validation {
     private static List<FieldError> binding(ObjectNode old, ObjectNode next) {
         Errors errors = new Errors(old);
         MetadataRules.update(old, next, errors);
-        PodValidation.deletionCost(Fields.object(next, "metadata"), Path.METADATA.child("annotations"), errors);
+        PodValidation.annotations(Fields.object(next, "metadata"), Path.METADATA.child("annotations"), errors);
         PodSpecRules.names(Fields.object(next, "spec"), Path.SPEC, errors);
         return errors.toList();
     }

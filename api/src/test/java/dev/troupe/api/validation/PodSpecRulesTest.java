@@ -3,6 +3,7 @@ package dev.troupe.api.validation;
 import static dev.troupe.api.validation.Manifests.podWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PodSpecRulesTest {
@@ -87,6 +88,16 @@ class PodSpecRulesTest {
     void wantsANumberAsDeletionCost() {
         assertThat(podWith("/metadata/annotations", "{controller.kubernetes.io/pod-deletion-cost: '-10'}"))
                 .isEmpty();
+        for (String good : List.of("never", "0s", "1m30s")) {
+            assertThat(podWith("/metadata/annotations", "{troupe.dev/stop-after: '" + good + "'}"))
+                    .isEmpty();
+        }
+        for (String bad : List.of("", "30", "-1s", "Never", "9999999999h")) {
+            assertThat(podWith("/metadata/annotations", "{troupe.dev/stop-after: '" + bad + "'}"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("metadata.annotations[troupe.dev/stop-after]: Invalid value:");
+        }
         assertThat(podWith("/metadata/annotations", "{controller.kubernetes.io/pod-deletion-cost: '010'}"))
                 .containsExactly("metadata.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value:"
                         + " \"010\": must be a 32bit integer");

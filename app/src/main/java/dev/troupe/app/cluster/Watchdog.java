@@ -2,6 +2,7 @@ package dev.troupe.app.cluster;
 
 import com.typesafe.config.Config;
 import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.Programs;
 import java.io.IOException;
@@ -101,13 +102,14 @@ public final class Watchdog {
         }
     }
 
-    /** Reports that the lease lasts for this many nanoseconds from now. */
-    public synchronized void renewed(long leftNanos) {
+    /** Reports the end of the lease. */
+    public synchronized void renewed(LocalNodeLease lease) {
         if (pipe == null) {
             return;
         }
         try {
-            long until = uptimeMillis() + leftNanos / NANOS_PER_MILLI;
+            // In this order, a pause of the JVM between the two can only shorten the lease.
+            long until = uptimeMillis() + lease.leftNanos() / NANOS_PER_MILLI;
             byte[] line = (until + "\n").getBytes(StandardCharsets.US_ASCII);
             pipe.getChannel().write(ByteBuffer.wrap(line));
             silent = false;

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
 import dev.troupe.node.strategy.NodeStrategy;
 import dev.troupe.pki.CertificateRequest;
 import dev.troupe.protocol.controller.Controller;
@@ -99,12 +100,15 @@ final class KindRegistry {
 
     /** The resources whose objects have controllers. */
     static Set<String> controlled(Kinds kinds) {
-        return controllers(kinds, nodes -> CompletableFuture.completedFuture(List.of()))
+        return controllers(kinds, nodes -> CompletableFuture.completedFuture(List.of()), StopAfter.NEVER)
                 .keySet();
     }
 
-    /** @param metrics the usage of pods, for autoscalers */
-    static Map<String, Controller> controllers(Kinds kinds, ResourceMetrics metrics) {
+    /**
+     * @param metrics the usage of pods, for autoscalers
+     * @param stopAfter the default for pods of StatefulSets
+     */
+    static Map<String, Controller> controllers(Kinds kinds, ResourceMetrics metrics, StopAfter stopAfter) {
         return Map.of(
                 Resources.NAMESPACES, new NamespaceController(kinds),
                 Resources.JOBS, new JobController(),
@@ -113,7 +117,7 @@ final class KindRegistry {
                 Resources.POD_DISRUPTION_BUDGETS, new DisruptionController(kinds),
                 Resources.REPLICATION_CONTROLLERS, new ReplicationManager(),
                 Resources.DAEMON_SETS, new DaemonSetController(),
-                Resources.STATEFUL_SETS, new StatefulSetController(),
+                Resources.STATEFUL_SETS, new StatefulSetController(stopAfter),
                 Resources.HORIZONTAL_POD_AUTOSCALERS, new AutoscalerController(kinds, metrics),
                 Resources.DEPLOYMENTS, new DeploymentController());
     }

@@ -1,6 +1,8 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.StopAfter;
 import dev.troupe.app.cluster.Watchdog;
 import dev.troupe.lifecycle.NodeLifecycleController;
 import dev.troupe.lifecycle.lease.LeaseSettings;
@@ -8,20 +10,27 @@ import dev.troupe.lifecycle.lease.LocalLeaseService;
 import dev.troupe.lifecycle.lease.NodeLeaseRenewals;
 import dev.troupe.lifecycle.lease.NodeLeaseRenewer;
 import dev.troupe.lifecycle.lease.NodeLeaseVoter;
+import dev.troupe.lifecycle.lease.RestartGraces;
 import dev.troupe.lifecycle.lease.WorkerHeartbeats;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.node.NodeLeaseService;
+import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.typed.Cluster;
 
 /** The leases of all nodes, as each control node manages them, and the handling of nodes that have lost theirs. */
 final class NodeLeaseSetup {
@@ -41,7 +50,10 @@ final class NodeLeaseSetup {
         Props own = DispatcherSelector.fromConfig("troupe.lease.dispatcher");
         spawn(system, "lease-registry", NodeLeaseVoter.create(settings, workers, renewals), own);
         ActorRef<NodeLeaseRenewer.Command> renewer = spawn(
-                system, "node-lease-renewer", NodeLeaseRenewer.create(node, lease, settings, watchdog::renewed), own);
+                system,
+                "node-lease-renewer",
+                NodeLeaseRenewer.create(node, lease, settings, left -> watchdog.renewed(lease)),
+                own);
         spawn(
                 system,
                 "node-lifecycle",
@@ -54,7 +66,24 @@ final class NodeLeaseSetup {
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        return new LocalLeaseService(system, renewer, renewals);
+        RestartGraces graces = new RestartGraces(Cluster.get(system), context, settings);
+        CoordinatedShutdown.get(system)
+                .addTask(
+                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                        "restart-grace",
+                        () -> graces.beforeStop(node).thenApply(granted -> Done.getInstance()));
+        return new LocalLeaseService(system, renewer, renewals, graces);
+    }
+
+    /** Adds the role by which other members know that this one honours a restart grace. */
+    static Config withRole(Config config) {
+        List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
+        roles.add(RestartGraces.ROLE);
+        return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
+    }
+
+    static StopAfter defaultStopAfter(ActorSystem<?> system) {
+        return ExclusivePods.parseDefault(system.settings().config().getString(ExclusivePods.DEFAULT_SETTING));
     }
 
     private static <T> ActorRef<T> spawn(ActorSystem<?> system, String name, Behavior<T> behavior, Props props) {

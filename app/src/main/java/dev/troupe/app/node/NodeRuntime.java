@@ -27,6 +27,7 @@ import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.service.Omissions;
@@ -88,6 +89,9 @@ final class NodeRuntime {
     static NodeRuntime start(NodeConfig node, Config config) {
         Config agent = config.getConfig("troupe.node")
                 .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
+                .withValue(
+                        "annotations." + ConfigUtil.quoteString(ExclusivePods.NODE_ANNOTATION),
+                        ConfigValueFactory.fromAnyRef("true"))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
         IngressSettings ingress = IngressSettings.from(config);
         if (node.runtime().equals("simulated")) {

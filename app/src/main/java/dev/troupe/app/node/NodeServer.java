@@ -236,7 +236,7 @@ public final class NodeServer {
                 }
                 return null;
             });
-            system = ActorSystem.create(Behaviors.empty(), "troupe", config);
+            system = ActorSystem.create(Behaviors.empty(), "troupe", NodeLeaseSetup.withRole(config));
             created.accept(system);
         }
         StartStep.await(files);
@@ -356,7 +356,10 @@ public final class NodeServer {
                 system,
                 kinds,
                 KindRegistry.rules(() -> ranges.desk(context::join), roles),
-                KindRegistry.controllers(kinds, nodes -> metrics.thenCompose(answering -> answering.of(nodes))),
+                KindRegistry.controllers(
+                        kinds,
+                        nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
+                        NodeLeaseSetup.defaultStopAfter(system)),
                 context::join,
                 Persistence.get(system).journal(),
                 lease,

@@ -75,7 +75,7 @@ public final class WorkerServer {
                 tls,
                 config.getDuration("troupe.worker.renew-interval"),
                 config.getDuration("troupe.worker.renew-timeout"),
-                watchdog::renewed);
+                left -> watchdog.renewed(lease));
         ControlPlaneClient control = ControlPlaneClient.connect(node.name(), servers, tls);
         RemoteFeed feed = control.feed();
 
@@ -100,15 +100,17 @@ public final class WorkerServer {
 
     private static void stopWith(
             ActorSystem<?> system, KubeletServer endpoint, WorkerLease renewals, ControlPlaneClient control) {
-        CoordinatedShutdown.get(system)
-                .addTask(
-                        CoordinatedShutdown.PhaseServiceUnbind(),
-                        "worker",
-                        () -> CompletableFuture.runAsync(renewals::close)
-                                .thenCompose(left -> endpoint.stop())
-                                .thenApply(stopped -> {
-                                    control.close();
-                                    return Done.getInstance();
-                                }));
+        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+        shutdown.addTask(
+                CoordinatedShutdown.PhaseServiceUnbind(),
+                "worker",
+                () -> CompletableFuture.runAsync(renewals::close)
+                        .thenCompose(left -> endpoint.stop())
+                        .thenApply(stopped -> Done.getInstance()));
+        // In the phase between the two, the agent waits for its restart grace.
+        shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "control-plane-client", () -> {
+            control.close();
+            return CompletableFuture.completedFuture(Done.getInstance());
+        });
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param isLocal whether {@code troupe up} has created the cluster; otherwise it consists of machines
  * @param nodes all of them
  * @param schema of the database; empty if it cannot be read from here
- * @param exclusivePods as {@code namespace/name}, those that must have stopped before others replace them
+ * @param exclusivePods as {@code namespace/name}, those that ask to be stopped when their node has no lease
  */
 public record UpgradeFacts(
         String installed, boolean isLocal, List<Node> nodes, Optional<SchemaState> schema, List<String> exclusivePods) {

@@ -143,9 +143,10 @@ public final class UpgradePlan {
         lines.add("  Containers keep running. Until its node runs again, a pod has no DNS, Ingress, logs and exec.");
         List<String> pods = facts.exclusivePods();
         if (!pods.isEmpty()) {
-            lines.add("  Pods that may run only once stop a few seconds after their node, and start again with it: "
-                    + String.join(", ", pods.subList(0, Math.min(MOST_PODS, pods.size())))
-                    + (pods.size() > MOST_PODS ? " and " + (pods.size() - MOST_PODS) + " more" : ""));
+            lines.add(
+                    "  Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace, or if the running version gives no such grace: "
+                            + String.join(", ", pods.subList(0, Math.min(MOST_PODS, pods.size())))
+                            + (pods.size() > MOST_PODS ? " and " + (pods.size() - MOST_PODS) + " more" : ""));
         }
     }
 

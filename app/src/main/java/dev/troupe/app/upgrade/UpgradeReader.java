@@ -67,7 +67,7 @@ public final class UpgradeReader {
         }
         List<String> exclusive = new ArrayList<>();
         for (JsonNode pod : pods.path("items")) {
-            if (ExclusivePods.is(pod)) {
+            if (ExclusivePods.askedTime(pod).isPresent()) {
                 exclusive.add(pod.at("/metadata/namespace").asText()
                         + '/'
                         + pod.at("/metadata/name").asText());

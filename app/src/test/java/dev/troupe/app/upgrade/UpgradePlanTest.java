@@ -45,7 +45,7 @@ class UpgradePlanTest {
             What clients notice:
               The API does not answer from step 2 until the first control node runs again. Watches resume then.
               Containers keep running. Until its node runs again, a pod has no DNS, Ingress, logs and exec.
-              Pods that may run only once stop a few seconds after their node, and start again with it: shop/db-0
+              Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace, or if the running version gives no such grace: shop/db-0
 
             Going back: only with the backup of step 1, because the database is migrated. What is written after the\
              upgrade is lost then""");

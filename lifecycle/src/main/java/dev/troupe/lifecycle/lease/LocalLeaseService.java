@@ -19,12 +19,17 @@ public final class LocalLeaseService implements NodeLeaseService {
     private final ActorSystem<?> system;
     private final ActorRef<NodeLeaseRenewer.Command> renewer;
     private final NodeLeaseRenewals renewals;
+    private final RestartGraces graces;
 
     public LocalLeaseService(
-            ActorSystem<?> system, ActorRef<NodeLeaseRenewer.Command> renewer, NodeLeaseRenewals renewals) {
+            ActorSystem<?> system,
+            ActorRef<NodeLeaseRenewer.Command> renewer,
+            NodeLeaseRenewals renewals,
+            RestartGraces graces) {
         this.system = system;
         this.renewer = renewer;
         this.renewals = renewals;
+        this.graces = graces;
     }
 
     @Override
@@ -43,6 +48,7 @@ public final class LocalLeaseService implements NodeLeaseService {
     @Override
     public void leave(String node) {
         renewer.tell(new NodeLeaseRenewer.WorkerLeft(node));
+        graces.grant(node);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,24 +13,28 @@ import java.util.function.LongSupplier;
  * cluster. Their lease requests, which every control node receives, serve as heartbeats. Thread-safe.
  */
 public final class WorkerHeartbeats {
+    /** After a pause of this JVM, workers get as much time again to reconnect, but at most this. */
+    private static final Duration LONGEST_RECONNECT = Duration.ofSeconds(15);
+
     private final LongSupplier nanoTime;
     private final Map<String, Sighting> byNode = new ConcurrentHashMap<>();
-    private volatile long deafUntil;
 
-    private record Sighting(long atNanos, boolean left) {}
+    /** The sum of the times in which missing heartbeats do not count. */
+    private final AtomicLong excusedNanos = new AtomicLong();
+
+    private record Sighting(long atNanos, long excusedNanos, boolean left) {}
 
     /** @param nanoTime a monotonic clock */
     public WorkerHeartbeats(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.deafUntil = nanoTime.getAsLong();
     }
 
     void seen(String node) {
-        byNode.put(node, new Sighting(nanoTime.getAsLong(), false));
+        byNode.put(node, new Sighting(nanoTime.getAsLong(), excusedNanos.get(), false));
     }
 
     void left(String node) {
-        byNode.put(node, new Sighting(nanoTime.getAsLong(), true));
+        byNode.put(node, new Sighting(nanoTime.getAsLong(), excusedNanos.get(), true));
     }
 
     /** Removes the node. */
@@ -37,9 +42,15 @@ public final class WorkerHeartbeats {
         byNode.remove(node);
     }
 
-    /** This JVM was suspended until this moment and could not receive heartbeats: missing ones do not count. */
-    public void stoodStill() {
-        deafUntil = nanoTime.getAsLong();
+    /** This JVM was suspended for this time and could not receive heartbeats: missing ones do not count. */
+    public void stoodStill(Duration pause) {
+        excusedNanos.addAndGet(pause.toNanos() + Math.min(pause.toNanos(), LONGEST_RECONNECT.toNanos()));
+    }
+
+    /** The time since the worker's last message; empty for a node without worker heartbeats. */
+    public Optional<Duration> silence(String node) {
+        return Optional.ofNullable(byNode.get(node))
+                .map(sighting -> Duration.ofNanos(nanoTime.getAsLong() - sighting.atNanos()));
     }
 
     /**
@@ -53,12 +64,14 @@ public final class WorkerHeartbeats {
         if (sighting == null) {
             return Optional.empty();
         }
-        long now = nanoTime.getAsLong();
+        long silent = nanoTime.getAsLong() - sighting.atNanos();
+        long unexcused = silent - (excusedNanos.get() - sighting.excusedNanos());
         if (sighting.left()) {
-            return Optional.of(
-                    now - sighting.atNanos() < restartGrace.toNanos() ? NodeReachability.AWAY : NodeReachability.LOST);
+            return Optional.of(unexcused < restartGrace.toNanos() ? NodeReachability.AWAY : NodeReachability.LOST);
         }
-        long silent = Math.min(now - sighting.atNanos(), now - deafUntil);
-        return Optional.of(silent < patience.toNanos() ? NodeReachability.HERE : NodeReachability.LOST);
+        if (silent < patience.toNanos()) {
+            return Optional.of(NodeReachability.HERE);
+        }
+        return Optional.of(unexcused < patience.toNanos() ? NodeReachability.UNKNOWN : NodeReachability.LOST);
     }
 }

@@ -20,7 +20,7 @@ public final class NodeHealthPlan {
     /** The prefix of the taints for a node's health. */
     private static final String PREFIX = "node.kubernetes.io/";
 
-    private static final String UNREACHABLE = PREFIX + "unreachable";
+    static final String UNREACHABLE = PREFIX + "unreachable";
     private static final String NOT_READY = PREFIX + "not-ready";
     private static final Map<String, String> PRESSURE = new TreeMap<>(Map.of(
             "MemoryPressure", PREFIX + "memory-pressure",
@@ -31,7 +31,7 @@ public final class NodeHealthPlan {
 
     /** The merge patch for the status of an unreachable node; null if the status is correct. */
     public static @Nullable ObjectNode statusPatch(JsonNode node, NodeReachability presence, Instant now) {
-        if (presence == NodeReachability.HERE) {
+        if (presence == NodeReachability.HERE || presence == NodeReachability.UNKNOWN) {
             return null; // the node's own agent reports its status
         }
         JsonNode present = node.path("status").path("conditions");
@@ -57,6 +57,9 @@ public final class NodeHealthPlan {
      */
     public static @Nullable ObjectNode taintPatch(
             JsonNode node, String revision, NodeReachability presence, Instant now) {
+        if (presence == NodeReachability.UNKNOWN) {
+            return null;
+        }
         Map<String, String> desired = desired(node, presence);
         ArrayNode taints = Json.array();
         boolean changed = false;
@@ -101,7 +104,7 @@ public final class NodeHealthPlan {
                 desired.put(UNREACHABLE + ":NoSchedule", "");
                 desired.put(UNREACHABLE + ":NoExecute", "");
             }
-            case AWAY -> desired.put(UNREACHABLE + ":NoSchedule", "");
+            case AWAY, UNKNOWN -> desired.put(UNREACHABLE + ":NoSchedule", "");
             case HERE -> {
                 if (Conditions.status(node, "Ready").equals("False")) {
                     desired.put(NOT_READY + ":NoSchedule", "");

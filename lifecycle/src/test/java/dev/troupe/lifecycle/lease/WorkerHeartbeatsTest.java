@@ -53,9 +53,19 @@ class WorkerHeartbeatsTest {
     void nobodyIsLostBecauseTheListenerStoodStill() {
         sightings.seen("w1");
         pass(10);
-        sightings.stoodStill();
-        assertThat(presence()).contains(NodeReachability.HERE);
-        pass(4);
+        sightings.stoodStill(Duration.ofSeconds(10));
+        assertThat(presence()).contains(NodeReachability.UNKNOWN);
+        pass(13);
+        assertThat(presence()).as("it may need as long again to reconnect").contains(NodeReachability.UNKNOWN);
+        pass(1);
+        assertThat(presence()).contains(NodeReachability.LOST);
+    }
+
+    @Test
+    void aPauseOfTheListenerRevivesNobodyWhoIsLongLost() {
+        sightings.seen("w1");
+        pass(100);
+        sightings.stoodStill(Duration.ofSeconds(2));
         assertThat(presence()).contains(NodeReachability.LOST);
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.pod.NodeLost;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
@@ -38,6 +39,9 @@ final class PodConditions {
         if (find("PodScheduled") instanceof ObjectNode scheduled
                 && Json.text(scheduled, "status").equals("True")) {
             observe(scheduled);
+        }
+        if (Json.text(find(NodeLost.CONDITION), "status").equals("True")) {
+            set(NodeLost.CONDITION, false, "NodeReturned", "");
         }
         set("PodReadyToStartContainers", sandboxReady, "", "");
         initialized(phase, init, containers);

@@ -1,81 +1,134 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Ensures that exclusive pods run here only while this node's lease is valid. One file for each tells the watchdog, a
- * separate process, what to stop when the lease ends; the file exists before anything of the pod runs.
+ * Ensures that exclusive pods with a time run here no longer than that after the end of this node's lease. It lists them
+ * for the watchdog, a separate process, before anything of them runs, and refuses starts of pods that others may have
+ * replaced. Thread-safe.
  */
 public final class ExclusivePodFence {
-    private final Path directory;
+    private final WatchdogList watchdog;
     private final NodeLease lease;
     private final ChangeFeed feed;
 
-    /** @param directory the watchdog reads it; one file for each pod, named by its uid */
+    /** The listed pods by uid, with their own time. A previous agent's pods are only in the folder until they are seen. */
+    private final Map<String, Duration> listed = new HashMap<>();
+
+    private final Set<String> inherited;
+
+    /** {@link NodeLease#lapsedNanos} at the time when the journal last confirmed a pod. */
+    private final Map<String, Long> confirmedAt = new HashMap<>();
+
+    private Duration grace = Duration.ZERO;
+
+    /** @param directory the watchdog reads it */
     public ExclusivePodFence(Path directory, NodeLease lease, ChangeFeed feed) {
-        this.directory = directory;
+        this.watchdog = new WatchdogList(directory);
         this.lease = lease;
         this.feed = feed;
+        this.inherited = new HashSet<>(watchdog.listed());
     }
 
     /**
-     * Completes when the pod's containers may start; fails if they may not. For an exclusive pod this node's view is
-     * first brought up to date: while the node had no lease, others may have replaced the pod.
+     * Completes when the pod's containers may start; fails if they may not. If this node has been without a lease for
+     * longer than the pod's time, others may have replaced the pod, so the journal is asked first.
      */
     CompletionStage<Void> permit(Pod pod) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        if (annotations == null || !ExclusivePods.is(annotations)) {
+        ResourceKey key = new ResourceKey(
+                Resources.PODS,
+                pod.getMetadata().getNamespace(),
+                pod.getMetadata().getName());
+        String uid = pod.getMetadata().getUid();
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
+        if (!ExclusivePods.is(annotations) || (refresh(key, uid) && isConfirmed(uid))) {
             return CompletableFuture.completedFuture(null);
         }
+        long lapsed = lease.lapsedNanos();
         return feed.catchUp().thenAccept(head -> {
-            String uid = pod.getMetadata().getUid();
-            FeedFilter same = FeedFilter.of(Resources.PODS)
-                    .inNamespace(pod.getMetadata().getNamespace())
-                    .named(pod.getMetadata().getName());
-            boolean known = feed.list(same).objects().stream()
-                    .map(StoredObject::header)
-                    .anyMatch(header -> header.uid().equals(uid));
-            if (!known) {
+            if (!refresh(key, uid)) {
                 throw new IllegalStateException("the pod has been replaced");
             }
-            mark(uid);
-            if (!lease.valid()) {
-                throw new IllegalStateException("this node's lease is not valid: exclusive pods must wait");
-            }
+            confirm(uid, lapsed);
         });
     }
 
-    private void mark(String uid) {
-        try {
-            Files.createDirectories(directory);
-            Path file = directory.resolve(uid);
-            if (!Files.exists(file)) {
-                Files.createFile(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the watchdog's file for pod " + uid, e);
+    private synchronized boolean isConfirmed(String uid) {
+        Duration time = listed.get(uid);
+        Long since = confirmedAt.get(uid);
+        return time == null
+                || (since != null
+                        && (lease.valid() || time.isPositive())
+                        && lease.lapsedNanos() - since <= time.toNanos());
+    }
+
+    private synchronized void confirm(String uid, long lapsedBefore) {
+        if (!lease.valid() || lease.lapsedNanos() != lapsedBefore) {
+            throw new IllegalStateException("this node's lease is not valid: exclusive pods must wait");
+        }
+        confirmedAt.put(uid, lapsedBefore);
+    }
+
+    /** Lists a pod as its newest object demands. Returns false if the feed no longer has it; it stays listed then. */
+    public synchronized boolean refresh(ResourceKey key, String uid) {
+        Optional<StoredObject> pod =
+                feed.find(key).filter(found -> found.header().uid().equals(uid));
+        if (pod.isEmpty()) {
+            return false;
+        }
+        Duration time = ExclusivePods.stoppedAfter(pod.get(), feed).orElse(null);
+        if (time == null) {
+            gone(uid);
+        } else if (!time.equals(listed.get(uid))) {
+            watchdog.put(uid, time.plus(grace));
+            listed.put(uid, time);
+        }
+        return true;
+    }
+
+    /** Adds this time to that of each pod, instead of the previous one. */
+    public synchronized void grace(Duration time) {
+        if (!time.equals(grace)) {
+            listed.forEach((uid, own) -> watchdog.put(uid, own.plus(time)));
+            grace = time;
         }
     }
 
-    /** Removes the file of a pod of which nothing is left here. */
-    void gone(String uid) {
-        try {
-            Files.deleteIfExists(directory.resolve(uid));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Whether a restart of the agent would now cost pods their lives. */
+    public synchronized boolean lacksGrace() {
+        return grace.isZero() && !listed.isEmpty();
+    }
+
+    /** The uids of the pods that the watchdog has stopped since the last call. */
+    public List<String> takeStopped() {
+        return watchdog.takeStopped();
+    }
+
+    /** Removes a pod from the list. */
+    synchronized void gone(String uid) {
+        if (listed.containsKey(uid) || inherited.contains(uid)) {
+            watchdog.remove(uid);
+            listed.remove(uid);
+            inherited.remove(uid);
+            confirmedAt.remove(uid);
         }
     }
 }

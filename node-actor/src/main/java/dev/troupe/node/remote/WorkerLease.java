@@ -8,6 +8,7 @@ import dev.troupe.protocol.node.LocalNodeLease;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class WorkerLease implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerLease.class);
     private static final int OK = 200;
+    private static final int MOST_SLOWNESS = 4;
 
     private final String path;
     private final LocalNodeLease lease;
@@ -43,6 +45,9 @@ public final class WorkerLease implements AutoCloseable {
             Thread.ofPlatform().daemon().name("troupe-lease").factory());
     private int preferred;
     private boolean refused;
+
+    /** Multiplies the timeout while no control node answers in time: a busy one may need longer for a new connection. */
+    private int slowness = 1;
 
     private WorkerLease(
             String node,
@@ -94,6 +99,7 @@ public final class WorkerLease implements AutoCloseable {
     private void renew() throws InterruptedException {
         List<String> all = servers.all();
         List<String> failures = new ArrayList<>();
+        boolean timedOut = false;
         for (int attempt = 0; attempt < all.size(); attempt++) {
             String address = all.get(Math.floorMod(preferred, all.size()));
             long askedAt = lease.now();
@@ -106,10 +112,12 @@ public final class WorkerLease implements AutoCloseable {
                 failures.add(address + ": " + StatusErrors.of(response).text());
             } catch (ExecutionException | TimeoutException e) {
                 drop(address);
+                timedOut |= e instanceof TimeoutException || e.getCause() instanceof HttpTimeoutException;
                 failures.add(address + ": " + (e.getCause() == null ? e : e.getCause()));
             }
             preferred++;
         }
+        slowness = timedOut ? Math.min(2 * slowness, MOST_SLOWNESS) : 1;
         if (!refused) {
             LOG.info("no control node renews this node's lease: {}", failures);
         }
@@ -127,22 +135,24 @@ public final class WorkerLease implements AutoCloseable {
             LOG.info("this node's lease is renewed again");
         }
         refused = false;
+        slowness = 1;
     }
 
     private HttpResponse<byte[]> ask(String address, String method)
             throws InterruptedException, ExecutionException, TimeoutException {
+        Duration limit = timeout.multipliedBy(slowness);
         SSLContext current = tls.get();
         ControlNodeConnection server = connections.get(address);
         if (server == null || !server.shows(current)) {
             drop(address);
-            server = new ControlNodeConnection(address, current, timeout);
+            server = new ControlNodeConnection(address, current, limit);
             connections.put(address, server);
         }
         HttpRequest request = server.request(path)
-                .timeout(timeout)
+                .timeout(limit)
                 .method(method, BodyPublishers.noBody())
                 .build();
-        return server.send(request).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return server.send(request).get(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Closes a connection that failed: a hanging one would hang again. */

@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 public final class LocalNodeLease implements NodeLease {
     private final LongSupplier nanoTime;
     private final AtomicLong until;
+    private long earlierLapsesNanos;
 
     /**
      * @param nanoTime a monotonic clock that continues while this JVM is suspended
@@ -32,7 +33,16 @@ public final class LocalNodeLease implements NodeLease {
     }
 
     /** Extends the lease to at least this time of the lease's clock. */
-    public void extendTo(long nanos) {
-        until.accumulateAndGet(nanos, (held, offered) -> offered - held > 0 ? offered : held);
+    public synchronized void extendTo(long nanos) {
+        long gain = nanos - until.get();
+        if (gain > 0) {
+            earlierLapsesNanos += Math.clamp(-leftNanos(), 0, gain);
+            until.set(nanos);
+        }
+    }
+
+    @Override
+    public synchronized long lapsedNanos() {
+        return earlierLapsesNanos + Math.max(0, -leftNanos());
     }
 }

@@ -13,4 +13,9 @@ public interface NodeLease {
 
     /** Whether the lease is valid at this moment. Costs one read of the clock. */
     boolean valid();
+
+    /** The sum of all times without a valid lease, up to this moment. It stays the same only while the lease lasts. */
+    default long lapsedNanos() {
+        return 0;
+    }
 }

@@ -1,29 +1,80 @@
 package dev.troupe.protocol.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.object.StoredObject;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Pods that must never run twice at once, not even on partitioned nodes: those of StatefulSets, and those with a volume that
- * only one node may have. An annotation marks them.
+ * Pods that must never run twice at once, not even on partitioned nodes. One of two annotations marks them. Troupe sets
+ * {@link StopAfter#ANNOTATION} on pods of StatefulSets, and on pods with a volume that only one node may have.
+ *
+ * <p>A node that has no lease stops such a pod after its time, and the control plane replaces it then. A pod without a
+ * time keeps running, and is replaced only on proof. Both sides use this class, and where one of them lacks a fact, it
+ * errs on the side on which the pod does not run twice.
  */
 public final class ExclusivePods {
-    /** The annotation; its value is {@code "true"}. */
+    /** The annotation; its value is {@code "true"}. Alone, it means {@link StopAfter#AT_ONCE}. */
     public static final String ANNOTATION = "troupe.dev/exclusive";
+
+    /** The setting with the time for the pods that Troupe marks. */
+    public static final String DEFAULT_SETTING = "troupe.default-stop-after";
+
+    /** The annotation of a Node whose agent knows {@link StopAfter#ANNOTATION}. Older ones know only {@link #ANNOTATION}. */
+    public static final String NODE_ANNOTATION = "troupe.dev/honours-stop-after";
 
     private ExclusivePods() {}
 
     /** Whether a pod with these annotations is exclusive. */
     public static boolean is(Map<String, String> annotations) {
-        return "true".equals(annotations.get(ANNOTATION));
+        return annotations.containsKey(StopAfter.ANNOTATION) || "true".equals(annotations.get(ANNOTATION));
     }
 
-    /** Whether a pod is exclusive. */
+    /** Whether a pod, or a template of pods, is exclusive. */
     public static boolean is(JsonNode pod) {
-        return pod.path("metadata")
-                .path("annotations")
-                .path(ANNOTATION)
-                .asText()
-                .equals("true");
+        JsonNode annotations = annotations(pod);
+        return annotations.has(StopAfter.ANNOTATION)
+                || Json.text(annotations, ANNOTATION).equals("true");
+    }
+
+    /** The time without a lease after which the pod's node stops it; empty for never. */
+    public static Optional<Duration> stoppedAfter(StoredObject pod, ChangeFeed feed) {
+        return askedTime(pod.view()).filter(time -> PodMobility.of(pod, feed) != PodMobility.PINNED);
+    }
+
+    /** The time without a lease after which the pod has certainly been stopped; empty if it may still run. */
+    public static Optional<Duration> certainlyStoppedAfter(StoredObject pod, ChangeFeed feed) {
+        boolean understood = Json.text(annotations(pod.view()), ANNOTATION).equals("true")
+                || feed.find(ResourceKey.clusterScoped(
+                                Resources.NODES, pod.header().nodeName()))
+                        .filter(node -> annotations(node.view()).has(NODE_ANNOTATION))
+                        .isPresent();
+        return askedTime(pod.view()).filter(time -> understood && PodMobility.of(pod, feed) == PodMobility.MOVABLE);
+    }
+
+    /** @param setting the value of {@link #DEFAULT_SETTING} */
+    public static StopAfter parseDefault(String setting) {
+        return StopAfter.parse(setting)
+                .orElseThrow(
+                        () -> new IllegalArgumentException(DEFAULT_SETTING + ' ' + StopAfter.RULE + ": " + setting));
+    }
+
+    /** The time that the pod's annotations give; empty for never. A pod that is pinned to its node is not stopped anyway. */
+    public static Optional<Duration> askedTime(JsonNode tree) {
+        if (!is(tree)) {
+            return Optional.empty();
+        }
+        JsonNode time = annotations(tree).get(StopAfter.ANNOTATION);
+        return (time == null ? Optional.of(StopAfter.AT_ONCE) : StopAfter.parse(time.asText())).map(StopAfter::time);
+    }
+
+    private static JsonNode annotations(JsonNode pod) {
+        return pod.path("metadata").path("annotations");
     }
 }

@@ -25,6 +25,22 @@ class LocalNodeLeaseTest {
     }
 
     @Test
+    void sumsUpTheTimesWithoutALease() {
+        AtomicLong clock = new AtomicLong();
+        LocalNodeLease lease = new LocalNodeLease(clock::get);
+        lease.extendTo(100);
+        clock.set(90);
+        lease.extendTo(200);
+        assertThat(lease.lapsedNanos()).isZero();
+        clock.set(250);
+        lease.extendTo(220);
+        assertThat(lease.lapsedNanos()).as("a renewal that has already ended").isEqualTo(50);
+        lease.extendTo(400);
+        clock.set(410);
+        assertThat(lease.lapsedNanos()).isEqualTo(60);
+    }
+
+    @Test
     void aLateAnswerTakesNothingBack() {
         AtomicLong clock = new AtomicLong();
         LocalNodeLease lease = new LocalNodeLease(clock::get);

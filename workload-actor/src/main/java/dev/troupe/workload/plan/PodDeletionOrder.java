@@ -12,6 +12,8 @@ import java.util.function.ToIntFunction;
  * with times compared on a logarithmic scale so that not all young pods are deleted together.
  */
 public final class PodDeletionOrder {
+    private static final Duration JUST_RETURNED = Duration.ofMinutes(1);
+
     private PodDeletionOrder() {}
 
     /**
@@ -23,7 +25,31 @@ public final class PodDeletionOrder {
             int count, List<PodSummary> pods, Map<String, Integer> podsOnNode, Instant now) {
         return count >= pods.size()
                 ? List.copyOf(pods)
-                : pods.stream().sorted(order(podsOnNode, now)).limit(count).toList();
+                : pods.stream()
+                        .sorted(afterReturn(pods, now) ? replacementsFirst() : order(podsOnNode, now))
+                        .limit(count)
+                        .toList();
+    }
+
+    /** Whether the surplus comes from a lost node that has just returned with its pods. */
+    private static boolean afterReturn(List<PodSummary> pods, Instant now) {
+        return pods.stream()
+                .anyMatch(pod -> pod.returnedAt() != null
+                        && Duration.between(pod.returnedAt(), now).abs().compareTo(JUST_RETURNED) < 0);
+    }
+
+    /** Among equally healthy pods the newest go, so that no pod ends that ran before the node was lost. */
+    private static Comparator<PodSummary> replacementsFirst() {
+        return byHealth()
+                .thenComparing(PodSummary::createdAt, Comparator.reverseOrder())
+                .thenComparing(PodSummary::uid);
+    }
+
+    private static Comparator<PodSummary> byHealth() {
+        return Comparator.<PodSummary, Boolean>comparing(pod -> !pod.nodeName().isEmpty())
+                .thenComparingInt(PodDeletionOrder::phase)
+                .thenComparing(PodSummary::ready)
+                .thenComparingInt(PodSummary::deletionCost);
     }
 
     /** All pods in the order. */
@@ -33,10 +59,7 @@ public final class PodDeletionOrder {
 
     static Comparator<PodSummary> order(Map<String, Integer> podsOnNode, Instant now) {
         ToIntFunction<PodSummary> crowding = pod -> podsOnNode.getOrDefault(pod.nodeName(), 0);
-        return Comparator.<PodSummary, Boolean>comparing(pod -> !pod.nodeName().isEmpty())
-                .thenComparingInt(PodDeletionOrder::phase)
-                .thenComparing(PodSummary::ready)
-                .thenComparingInt(PodSummary::deletionCost)
+        return byHealth()
                 .thenComparing(Comparator.comparingInt(crowding).reversed())
                 .thenComparingInt(pod -> readinessRank(pod, now))
                 .thenComparing(Comparator.comparingInt(PodSummary::restarts).reversed())

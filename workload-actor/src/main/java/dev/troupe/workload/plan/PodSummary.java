@@ -9,6 +9,7 @@ import dev.troupe.api.Timestamps;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.pod.NodeLost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param readySince the last transition of the Ready condition, null if it is not True or has no time
  * @param restarts the highest restart count of its containers
  * @param exclusive whether no replacement may be created before the pod is deleted
+ * @param nodeLost whether the pod is to be replaced while its node is lost
+ * @param returnedAt when its node came back after that, null if it has not
  * @param deletionCost the annotation controller.kubernetes.io/pod-deletion-cost, 0 without it
  */
 public record PodSummary(
@@ -38,6 +41,8 @@ public record PodSummary(
         int restarts,
         int deletionCost,
         boolean exclusive,
+        boolean nodeLost,
+        @Nullable Instant returnedAt,
         Instant createdAt) {
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
@@ -55,6 +60,10 @@ public record PodSummary(
         for (JsonNode container : status.path("containerStatuses")) {
             restarts = Math.max(restarts, container.path("restartCount").asInt());
         }
+        JsonNode loss = Conditions.find(tree, NodeLost.CONDITION);
+        boolean lost = Json.text(loss, "status").equals("True");
+        // Agents of older versions do not know the condition, and only report the pod as ready again.
+        Instant returnedAt = lost ? readySince : Timestamps.parse(Json.text(loss, "lastTransitionTime"));
         ObjectHeader header = pod.header();
         Instant createdAt = Timestamps.parse(Json.text(tree.path("metadata"), "creationTimestamp"));
         return new PodSummary(
@@ -70,6 +79,8 @@ public record PodSummary(
                 restarts,
                 tree.path("metadata").path("annotations").path(DELETION_COST).asInt(0),
                 ExclusivePods.is(tree),
+                lost && !ready,
+                returnedAt,
                 createdAt == null ? Instant.EPOCH : createdAt);
     }
 

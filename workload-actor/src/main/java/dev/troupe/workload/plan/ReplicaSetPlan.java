@@ -1,5 +1,6 @@
 package dev.troupe.workload.plan;
 
+import dev.troupe.api.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,7 @@ public record ReplicaSetPlan(
         if (set.terminating()) {
             return new ReplicaSetPlan(adopt, release, 0, List.of(), replicas, stopping, null);
         }
+        discountLost(set, replicas);
         int missing = set.replicas() - replicas.size();
         int wanted = Math.clamp(missing - held, 0, BURST_REPLICAS);
         Duration pause = wanted == 0 ? Duration.ZERO : FailedReplicas.pause(failed, set.replicas(), now);
@@ -79,6 +82,19 @@ public record ReplicaSetPlan(
                 surplus == 0 ? List.of() : PodDeletionOrder.first(surplus, replicas, podsOnNode.get(), now);
         return new ReplicaSetPlan(
                 adopt, release, create, delete, replicas, stopping, pause.isPositive() ? pause : null);
+    }
+
+    /**
+     * Pods of lost nodes do not count, so that others start before they stop. At most as many as the set wants: a set that
+     * shrinks must delete them, and replacements that are lost too must not multiply.
+     */
+    private static void discountLost(ReplicaSetFacts set, List<PodSummary> replicas) {
+        if (Json.text(set.template().path("spec"), "nodeName").isEmpty()) {
+            replicas.removeAll(replicas.stream()
+                    .filter(PodSummary::nodeLost)
+                    .limit(set.replicas())
+                    .collect(Collectors.toSet()));
+        }
     }
 
     /** Whether there are no actions on pods. */

@@ -1,6 +1,7 @@
 package dev.troupe.workload.statefulset;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StopAfter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.protocol.controller.Controller;
 import org.apache.pekko.actor.typed.Behavior;
@@ -8,8 +9,15 @@ import org.apache.pekko.actor.typed.Behavior;
 /** The controller of StatefulSets: maintains pods with stable names and volumes. */
 public final class StatefulSetController implements Controller {
 
+    private final StopAfter stopAfter;
+
+    /** @param stopAfter for pods whose template does not choose */
+    public StatefulSetController(StopAfter stopAfter) {
+        this.stopAfter = stopAfter;
+    }
+
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new StatefulSetReconciler(key, context));
+        return ReconcileLoop.beside(key, context, new StatefulSetReconciler(key, context, stopAfter));
     }
 }

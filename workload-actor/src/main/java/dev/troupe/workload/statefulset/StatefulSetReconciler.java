@@ -3,6 +3,7 @@ package dev.troupe.workload.statefulset;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
@@ -43,15 +44,19 @@ final class StatefulSetReconciler implements ObjectReconciler {
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final RevisionHistory history;
+    private final StopAfter stopAfter;
+    private final AnnotationMigration migration;
     private final FailedPods failures = new FailedPods(Duration.ofMinutes(1));
     private final Map<ResourceKey, StatefulPod> pods = new HashMap<>();
     private final Map<ResourceKey, ClaimFacts> claims = new HashMap<>();
 
-    StatefulSetReconciler(ResourceKey key, Controller.Context context) {
+    StatefulSetReconciler(ResourceKey key, Controller.Context context, StopAfter stopAfter) {
         this.key = key;
         this.context = context;
         this.writer = new ObjectWriter(context, COMPONENT);
         this.history = new RevisionHistory(context, writer, HASH);
+        this.stopAfter = stopAfter;
+        this.migration = new AnnotationMigration(writer, stopAfter);
     }
 
     @Override
@@ -82,6 +87,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
         boolean deleted = change.type() == Change.Type.DELETED;
         return switch (changed.resource()) {
             case Resources.PODS -> {
+                migration.changed(change);
                 if (deleted) {
                     pods.remove(changed);
                 } else {
@@ -119,10 +125,11 @@ final class StatefulSetReconciler implements ObjectReconciler {
         }
         if (plan.quiet()) {
             return writeStatus(set, plan, revisions)
-                    .thenCombine(history.truncate(owner, known, inUse(revisions)), ReconcileResult::and);
+                    .thenCombine(history.truncate(owner, known, inUse(revisions)), ReconcileResult::and)
+                    .thenCombine(migration.migrate(revisions), ReconcileResult::and);
         }
         plan.failed().forEach(pod -> failures.replaced(pod.key().name(), now));
-        StatefulWrites writes = new StatefulWrites(context, writer, set, claims);
+        StatefulWrites writes = new StatefulWrites(context, writer, set, claims, stopAfter);
         return SlowStart.each(plan.actions(), writes::perform)
                 .thenCompose(done -> (done.failed() ? writeStatus(set, plan, revisions) : ReconcileResult.nothing())
                         .thenApply(done::and));

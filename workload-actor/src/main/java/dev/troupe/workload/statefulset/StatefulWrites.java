@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
@@ -28,16 +29,19 @@ final class StatefulWrites {
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final StatefulSetFacts set;
+    private final StopAfter stopAfter;
     private final Map<ResourceKey, ClaimFacts> claims;
 
     StatefulWrites(
             Controller.Context context,
             ObjectWriter writer,
             StatefulSetFacts set,
-            Map<ResourceKey, ClaimFacts> claims) {
+            Map<ResourceKey, ClaimFacts> claims,
+            StopAfter stopAfter) {
         this.context = context;
         this.writer = writer;
         this.set = set;
+        this.stopAfter = stopAfter;
         this.claims = Map.copyOf(claims);
     }
 
@@ -71,7 +75,7 @@ final class StatefulWrites {
     private CompletionStage<ReconcileResult> createPod(int ordinal, Revision revision) {
         String name = set.podName(ordinal);
         ResourceKey key = new ResourceKey(Resources.PODS, set.object().key().namespace(), name);
-        return writer.create(key, StatefulPodFactory.pod(set, ordinal, revision))
+        return writer.create(key, StatefulPodFactory.pod(set, ordinal, revision, stopAfter))
                 .handle((written, refused) -> reported("Create", podOf(name), written, refused));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.workload.ControllerHarness;
@@ -31,11 +32,31 @@ class StatefulSetControllerTest {
                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
             """;
 
-    private final ControllerHarness cluster = new ControllerHarness("statefulsets.apps", new StatefulSetController());
+    private final ControllerHarness cluster =
+            new ControllerHarness("statefulsets.apps", new StatefulSetController(StopAfter.NEVER));
 
     @AfterEach
     void stop() {
         cluster.close();
+    }
+
+    @Test
+    void podsOfOlderVersionsGetTheDefaultWhileTheyRun() {
+        ResourceKey db = start(DB);
+        String uid = cluster.pod("db-0").header().uid();
+        cluster.cluster.edit(
+                cluster.pod("db-0").key(),
+                pod -> pod.withObject("/metadata").putObject("annotations").put(ExclusivePods.ANNOTATION, "true"));
+        cluster.settle(db);
+        assertThat(cluster.pod("db-0").header().uid()).isEqualTo(uid);
+        assertThat(cluster.pod("db-0").tree().at("/metadata/annotations"))
+                .hasToString("{\"troupe.dev/stop-after\":\"never\"}");
+    }
+
+    @Test
+    void aTemplateThatAsksForExclusivePodsKeepsItsMeaning() {
+        start(DB.replace("{labels: {app: db}", "{labels: {app: db}, annotations: {troupe.dev/exclusive: 'true'}"));
+        assertThat(ExclusivePods.askedTime(cluster.pod("db-0").tree())).contains(Duration.ZERO);
     }
 
     @Test
@@ -53,6 +74,9 @@ class StatefulSetControllerTest {
         assertThat(pod.tree().at("/spec/hostname").asText()).isEqualTo("db-0");
         assertThat(pod.tree().at("/spec/subdomain").asText()).isEqualTo("nodes");
         assertThat(ExclusivePods.is(pod.tree())).isTrue();
+        assertThat(ExclusivePods.askedTime(pod.tree()))
+                .as("it is never stopped")
+                .isEmpty();
         runAll(db);
         assertThat(names()).containsExactly("db-0", "db-1");
         runAll(db);

@@ -3,6 +3,7 @@ package dev.troupe.workload.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StatefulSetPropertyTest {
     private static final int STEPS = 80;
 
-    private final ControllerHarness cluster = new ControllerHarness("statefulsets.apps", new StatefulSetController());
+    private final ControllerHarness cluster =
+            new ControllerHarness("statefulsets.apps", new StatefulSetController(StopAfter.NEVER));
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private Thread test = Thread.currentThread();
     private final ResourceKey db = new ResourceKey("statefulsets.apps", "default", "db");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodFactory;
@@ -15,8 +16,12 @@ import java.util.Set;
 public final class StatefulPodFactory {
     private StatefulPodFactory() {}
 
-    /** The pod is exclusive: a lost node must have stopped it before another node starts its successor. */
-    public static ObjectNode pod(StatefulSetFacts set, int ordinal, Revision revision) {
+    /**
+     * The pod is exclusive: it must have stopped before another node starts its successor.
+     *
+     * @param stopAfter for pods whose template does not choose
+     */
+    public static ObjectNode pod(StatefulSetFacts set, int ordinal, Revision revision, StopAfter stopAfter) {
         String name = set.podName(ordinal);
         ObjectNode owner = Owners.controllerReference("apps/v1", "StatefulSet", set.object());
         ObjectNode pod =
@@ -26,7 +31,9 @@ public final class StatefulPodFactory {
                 .put(StatefulPod.NAME, name)
                 .put(StatefulPod.INDEX, Integer.toString(ordinal))
                 .put(StatefulPod.REVISION, revision.name());
-        Json.child(metadata, "annotations").put(ExclusivePods.ANNOTATION, "true");
+        if (!ExclusivePods.is(pod)) {
+            Json.child(metadata, "annotations").put(StopAfter.ANNOTATION, stopAfter.text());
+        }
         ObjectNode spec = Json.child(pod, "spec").put("hostname", name);
         if (set.serviceName().isEmpty()) {
             spec.remove("subdomain");

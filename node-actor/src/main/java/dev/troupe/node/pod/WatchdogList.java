@@ -1,0 +1,65 @@
+package dev.troupe.node.pod;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The folder through which the agent tells the watchdog which pods to stop, and the watchdog what it has stopped.
+ * {@code watchdog.sh} describes the files. Methods throw {@link UncheckedIOException}.
+ */
+record WatchdogList(Path directory) {
+    private static final String STOPPED = ".stopped-";
+
+    /** The uids of the listed pods. */
+    List<String> listed() {
+        return names().stream().filter(name -> !name.startsWith(".")).toList();
+    }
+
+    /** @param after how long the pod may run after the end of the lease */
+    void put(String uid, Duration after) {
+        try {
+            Files.createDirectories(directory);
+            Path next = Files.writeString(directory.resolve(".next"), after.toMillis() + "\n");
+            Files.move(next, directory.resolve(uid), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the watchdog's file for pod " + uid, e);
+        }
+    }
+
+    void remove(String uid) {
+        delete(uid);
+    }
+
+    /** The uids of the pods that the watchdog has stopped since the last call. */
+    List<String> takeStopped() {
+        List<String> notes =
+                names().stream().filter(name -> name.startsWith(STOPPED)).toList();
+        notes.forEach(this::delete);
+        return notes.stream().map(note -> note.substring(STOPPED.length())).toList();
+    }
+
+    private void delete(String name) {
+        try {
+            Files.deleteIfExists(directory.resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete the watchdog's file " + name, e);
+        }
+    }
+
+    private List<String> names() {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> String.valueOf(file.getFileName())).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the watchdog's files in " + directory, e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.troupe.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StopAfter;
+import dev.troupe.node.adapter.simulated.Behaviour;
+import dev.troupe.protocol.node.RestartGrace;
+import dev.troupe.protocol.pod.NodeLost;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FenceKeeperTest {
+    private static final ResourceKey NODE = ResourceKey.clusterScoped("nodes", AgentHarness.NODE);
+
+    private final AgentHarness agent;
+    private final Path file;
+
+    FenceKeeperTest(@TempDir Path folder) {
+        agent = new AgentHarness(folder, Behaviour.IMMEDIATE);
+        String uid = agent.cluster
+                .create(agent.pod("db").annotation(StopAfter.ANNOTATION, "10s"))
+                .header()
+                .uid();
+        file = folder.resolve("state/exclusive/" + uid);
+        agent.awaitPhase("db", "Running");
+        await().until(() -> agent.cluster.find(NODE).isPresent());
+    }
+
+    @AfterEach
+    void stop() {
+        agent.close();
+    }
+
+    @Test
+    void usesARestartGraceUntilTheLeaseHasBeenSteady() throws Exception {
+        assertThat(file).hasContent("10000");
+        agent.cluster.edit(
+                NODE, node -> node.withObject("/metadata/annotations").put(RestartGrace.ANNOTATION, "2m0s@now"));
+        await().untilAsserted(() -> assertThat(file).hasContent("130000"));
+        Instant granted = agent.clock.instant();
+        agent.passTimeUntil(
+                Duration.ofMinutes(5),
+                Duration.ofSeconds(4),
+                () -> RestartGrace.grant(agent.cluster.existing(NODE)).isEmpty());
+        assertThat(agent.clock.instant()).isAfterOrEqualTo(granted.plus(FenceKeeper.STEADY));
+        assertThat(file).hasContent("10000");
+    }
+
+    @Test
+    void reportsWhatTheWatchdogHasStopped() throws Exception {
+        Files.writeString(file.resolveSibling(".stopped-" + file.getFileName()), "10020\n");
+        agent.passTimeUntil(
+                Duration.ofMinutes(5),
+                Duration.ofSeconds(2),
+                () -> !agent.events.messages("StoppedWithoutLease").isEmpty());
+        assertThat(agent.events.messages("StoppedWithoutLease"))
+                .singleElement()
+                .asString()
+                .contains("had no lease");
+    }
+
+    @Test
+    void takesAPodBackThatWasTakenForLost() {
+        agent.cluster.edit(AgentHarness.key("db"), pod -> {
+            Conditions.set(Json.child(pod, "status"), "Ready", false, agent.clock.instant());
+            Conditions.set(Json.child(pod, "status"), NodeLost.CONDITION, true, agent.clock.instant());
+        });
+        agent.awaitStatus(
+                "db",
+                status -> Conditions.in(status.path("conditions"), NodeLost.CONDITION)
+                        .path("status")
+                        .asText()
+                        .equals("False"));
+        assertThat(Conditions.isTrue(
+                        agent.cluster.existing(AgentHarness.key("db")).tree(), "Ready"))
+                .isTrue();
+    }
+}
