@@ -20,8 +20,13 @@ import org.junit.jupiter.api.Test;
 /** Every setting of the first release is still read under its name, and has the same default. */
 class SettingsOfFormat1Test {
     /** Defaults that were changed on purpose, with their current values. A line here is a line in the CHANGELOG. */
-    private static final Map<String, Object> CHANGED =
-            Map.of("troupe.node.seccomp-default", true, "troupe.api.event-loops", 0);
+    private static final Map<String, Object> CHANGED = Map.of(
+            "troupe.node.seccomp-default",
+            true,
+            "troupe.api.event-loops",
+            0,
+            "troupe.api.default-toleration-seconds",
+            300);
 
     private final Config now = ConfigFactory.defaultReference();
     private final Map<String, ConfigValue> then = then();

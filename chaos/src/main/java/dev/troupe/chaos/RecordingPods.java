@@ -45,7 +45,7 @@ final class RecordingPods {
         this.ends = folder.resolve("ends.log");
     }
 
-    /** Creates the StatefulSet and the DaemonSet. */
+    /** Creates the DaemonSet, and a StatefulSet whose pods move when their node is lost. */
     void make() throws InterruptedException {
         try {
             Files.createDirectories(folder);
@@ -59,7 +59,7 @@ final class RecordingPods {
             connection.create(statefulSets(), """
                     {"metadata":{"name":"db"},"spec":{"replicas":%d,"podManagementPolicy":"Parallel","serviceName":"db",
                      "selector":{"matchLabels":{"app":"db"}},
-                     "template":{"metadata":{"labels":{"app":"db"}},"spec":%s}}}""".formatted(ORDINALS, podSpec("Always", beat("$NAME", beats))));
+                     "template":{"metadata":{"labels":{"app":"db"},"annotations":{"troupe.dev/stop-after":"0s"}},"spec":%s}}}""".formatted(ORDINALS, podSpec("Always", beat("$NAME", beats))));
             connection.create(daemonSets(), """
                     {"metadata":{"name":"agent"},"spec":{"selector":{"matchLabels":{"app":"agent"}},
                      "template":{"metadata":{"labels":{"app":"agent"}},"spec":%s}}}""".formatted(podSpec("Always", beat("$NODE", nodeBeats))));

@@ -103,7 +103,8 @@ class ArchitectureTest {
             "OciRuntimeChoice",
             "PlainJars",
             "PodFolders",
-            "ReadyFile");
+            "ReadyFile",
+            "WatchdogList");
 
     @Test
     void modulesDependInOneDirection() {
