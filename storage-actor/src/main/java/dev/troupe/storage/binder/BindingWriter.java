@@ -17,6 +17,7 @@ import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.storage.plan.VolumeHolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -58,6 +59,13 @@ final class BindingWriter {
         }
         patch.putObject("spec").set("claimRef", NewVolume.reference(claim));
         return ReconcileResult.of(writer.merge(volume.object().key(), patch));
+    }
+
+    /** Names the node that may mount a PersistentVolume. */
+    CompletionStage<ReconcileResult> holder(StoredObject volume, String node) {
+        ObjectNode patch = patch(volume);
+        annotations(patch).put(VolumeHolder.ANNOTATION, node);
+        return ReconcileResult.of(writer.merge(volume.key(), patch));
     }
 
     CompletionStage<ReconcileResult> phase(Volume volume, String phase) {

@@ -1,5 +1,6 @@
 package dev.troupe.storage.binder;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.ReconcileLoop;
@@ -13,6 +14,7 @@ import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.storage.plan.VolumeHolder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -249,7 +251,11 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
             return writer.reserve(volume, claim);
         }
         if (!volume.phase().equals("Bound")) {
-            return writer.phase(volume, "Bound");
+            JsonNode tree = volume.object().view();
+            // Without the annotation, nodes would not wait for their turn.
+            return VolumeHolder.isNeeded(tree) && VolumeHolder.of(tree).isEmpty()
+                    ? writer.holder(volume.object(), VolumeHolder.NOBODY)
+                    : writer.phase(volume, "Bound");
         }
         if (!claim.bound() || claim.volumeName().isEmpty()) {
             return writer.nameVolume(claim, volume);

@@ -15,6 +15,8 @@ import java.util.Map;
 
 /** Translates the two places where a CSI volume is described: a PersistentVolume, and a pod. */
 public final class CsiVolumeSource {
+    private static final String IN_USE = "kubernetes.io/csi/";
+
     private CsiVolumeSource() {}
 
     static VolumeSpec.Csi persistent(String name, JsonNode volume, boolean isReadOnly) {
@@ -73,6 +75,19 @@ public final class CsiVolumeSource {
     /** The name of the VolumeAttachment for a volume on a node, as kube-controller-manager computes it. */
     public static String attachment(String handle, String driver, String node) {
         return "csi-" + digest(handle + driver + node);
+    }
+
+    /** The name of a volume in {@code status.volumesInUse} of a Node. */
+    public static String inUseName(String driver, String handle) {
+        return IN_USE + driver + "^" + handle;
+    }
+
+    /** The name of the VolumeAttachment for an entry of a Node's {@code status.volumesInUse}; empty if it is no CSI volume. */
+    public static String attachmentInUse(String inUseName, String node) {
+        int end = inUseName.indexOf('^');
+        return inUseName.startsWith(IN_USE) && end > 0
+                ? attachment(inUseName.substring(end + 1), inUseName.substring(IN_USE.length(), end), node)
+                : "";
     }
 
     /** SHA-256 in hexadecimal digits. */

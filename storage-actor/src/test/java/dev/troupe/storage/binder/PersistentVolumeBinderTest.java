@@ -9,6 +9,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.storage.plan.VolumeHolder;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -74,6 +75,15 @@ class PersistentVolumeBinderTest {
     private void awaitPhase(ResourceKey key, String phase) {
         await().untilAsserted(() ->
                 assertThat(now(key).at("/status/phase").asText()).as("%s", key).isEqualTo(phase));
+    }
+
+    @Test
+    void aDriversVolumeForOneNodeIsClosedToAllNodesBeforeItIsBound() {
+        ObjectNode disk = volume("disk", "1Gi", ", \"csi\": {\"driver\": \"d\", \"volumeHandle\": \"h\"}");
+        Json.child(disk, "spec").remove("hostPath");
+        ResourceKey volume = create(disk);
+        awaitPhase(create(claim("data", "1Gi", ",\"storageClassName\": \"\"")), "Bound");
+        assertThat(VolumeHolder.of(now(volume))).contains(VolumeHolder.NOBODY);
     }
 
     @Test

@@ -1,0 +1,27 @@
+package dev.troupe.storage.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+
+/** When a CSI volume for one node may go to another. An annotation of its PersistentVolume or StorageClass selects it. */
+public enum MovePolicy {
+    /** When its node has reported the unmount, or is known to be off. */
+    UNMOUNTED,
+    /** Also when its node is not ready and has no pod with the volume any more. */
+    PODS_DELETED,
+    /** Several nodes may mount it at once. If its driver attaches it, this is the same as {@link #PODS_DELETED}. */
+    ALWAYS;
+
+    public static final String ANNOTATION = "troupe.dev/move-when";
+
+    /** Empty if the object has no such annotation. An unknown value selects the safe policy. */
+    public static Optional<MovePolicy> of(JsonNode object) {
+        return Optional.ofNullable(
+                        object.at("/metadata/annotations").path(ANNOTATION).textValue())
+                .map(value -> switch (value) {
+                    case "pods-deleted" -> PODS_DELETED;
+                    case "always" -> ALWAYS;
+                    default -> UNMOUNTED;
+                });
+    }
+}
