@@ -101,6 +101,11 @@ final class Machine {
         }
     }
 
+    /** Sets what is called when the volumes in the facts have changed. */
+    void whenVolumesChange(Runnable listener) {
+        volumes.reportVolumesInUseWith(listener);
+    }
+
     /** The resource for which a pod must be evicted; empty if nothing is scarce. */
     Optional<EvictionRanking.Shortage> shortage() {
         NodeFacts.Storage disks = storage();

@@ -143,6 +143,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
                 self.tell(new Doubted());
             }
         });
+        machine.whenVolumesChange(() -> self.tell(new Look()));
         look();
     }
 

@@ -268,6 +268,18 @@ final class AgentHarness implements AutoCloseable {
     static final class FakeVolumes implements VolumeManager {
         final Set<String> mounted = ConcurrentHashMap.newKeySet();
         volatile String failure = "";
+        volatile List<String> inUse = List.of();
+        volatile Runnable reporter = () -> {};
+
+        @Override
+        public List<String> volumesInUse() {
+            return inUse;
+        }
+
+        @Override
+        public void reportVolumesInUseWith(Runnable next) {
+            reporter = next;
+        }
 
         @Override
         public CompletionStage<Map<String, Path>> mount(Pod pod) {

@@ -31,6 +31,11 @@ final class AtomicWriter {
         this.root = root;
     }
 
+    /** Whether a set of files has been written. */
+    boolean hasContent() {
+        return Files.isDirectory(root.resolve(DATA));
+    }
+
     /**
      * Makes the volume contain exactly these files; does nothing if it already does.
      *

@@ -11,19 +11,23 @@ import dev.troupe.storage.plan.VolumeSpec;
 import dev.troupe.storage.port.HostStorage;
 import dev.troupe.storage.port.Mounts;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +42,9 @@ public final class NodeVolumes implements VolumeManager {
     private static final int EVERYBODY = 0777;
     private static final String IMAGES = "kubernetes.io~image";
 
+    /** How long a pod waits for the update of a volume that it can use already. */
+    private static final Duration UPDATE_LIMIT = Duration.ofSeconds(10);
+
     private final Path pods;
     private final Mounts mounts;
     private final ImageMounts images;
@@ -48,6 +55,8 @@ public final class NodeVolumes implements VolumeManager {
     private final CsiVolumes csi;
     private final VolumeLookup objects;
     private final Executor blocking;
+    private final VolumeTasks tasks;
+    private final MountedVolumes mounted;
     private final ReentrantLock upkeeping = new ReentrantLock();
 
     /**
@@ -68,29 +77,85 @@ public final class NodeVolumes implements VolumeManager {
         this.csi = csi;
         this.objects = objects;
         this.blocking = blocking;
+        this.tasks = new VolumeTasks(blocking, UPDATE_LIMIT);
+        this.mounted = new MountedVolumes(mounts);
     }
 
     @Override
     public CompletionStage<Map<String, Path>> mount(Pod pod) {
-        if (pod.getSpec().getVolumes().isEmpty()) {
-            return CompletableFuture.completedFuture(Map.of());
-        }
-        return CompletableFuture.supplyAsync(() -> mountAll(pod), blocking);
+        return mountEach(pod).thenApply(results -> {
+            Map<String, Path> paths = new LinkedHashMap<>();
+            for (VolumeTasks.Result result : results) {
+                if (result.path() == null) {
+                    throw failure(results);
+                }
+                paths.put(result.volume(), result.path());
+                if (!result.trouble().isEmpty()) {
+                    LOG.info(
+                            "pod {} keeps a volume as it is: {}",
+                            pod.getMetadata().getUid(),
+                            result.trouble());
+                }
+            }
+            return paths;
+        });
     }
 
-    private Map<String, Path> mountAll(Pod pod) {
-        Path folder = volumes(pod.getMetadata().getUid());
-        var security = pod.getSpec().getSecurityContext();
-        @Nullable Long group = security == null ? null : security.getFsGroup();
-        Map<String, Path> mounted = new LinkedHashMap<>();
-        for (VolumeSpec volume : new VolumePlan(pod, objects).volumes()) {
-            try {
-                mounted.put(volume.name(), mount(volume, pod, folder, group));
-            } catch (IOException e) {
-                throw VolumePlan.failure(volume.name(), Failures.text(e));
+    @Override
+    public CompletionStage<Void> update(Pod pod) {
+        return mountEach(pod).thenAccept(results -> {
+            if (results.stream().anyMatch(result -> !result.trouble().isEmpty())) {
+                throw failure(results);
+            }
+        });
+    }
+
+    private static VolumeFailure failure(List<VolumeTasks.Result> results) {
+        return new VolumeFailure(results.stream()
+                .map(VolumeTasks.Result::trouble)
+                .filter(trouble -> !trouble.isEmpty())
+                .collect(Collectors.joining("; ")));
+    }
+
+    private CompletableFuture<List<VolumeTasks.Result>> mountEach(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        List<CompletableFuture<VolumeTasks.Result>> results = pod.getSpec().getVolumes().stream()
+                .map(volume -> tasks.run(uid, volume.getName(), () -> mountOne(volume, pod), () -> find(uid, volume)))
+                .toList();
+        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Where a volume is that containers can use already. Content is also found if an earlier process has written it. */
+    private Optional<Path> find(String uid, Volume volume) {
+        return VolumePlan.contentPlugin(volume)
+                .map(plugin -> volumes(uid).resolve(plugin).resolve(volume.getName()))
+                .filter(path -> new AtomicWriter(path).hasContent())
+                .or(() -> mounted.find(uid, volume.getName()));
+    }
+
+    private Path mountOne(Volume volume, Pod pod) throws IOException {
+        String uid = pod.getMetadata().getUid();
+        VolumeSpec spec = new VolumePlan(pod, objects).volume(volume);
+        VolumeSpec source = spec instanceof VolumeSpec.Claimed claimed ? claimed.source() : spec;
+        if (source instanceof VolumeSpec.HostPlace || source instanceof VolumeSpec.NodePath) {
+            // It is checked only once: it may be on a server that has gone since.
+            Optional<Path> checked = mounted.find(uid, spec.name());
+            if (checked.isPresent()) {
+                return checked.get();
             }
         }
-        return mounted;
+        if (source instanceof VolumeSpec.Csi ofDriver && csi.isReady(ofDriver, uid)) {
+            mounted.add(uid, spec.name(), csi.path(ofDriver, uid)); // also if its driver fails now
+        }
+        var security = pod.getSpec().getSecurityContext();
+        Path path = mount(spec, pod, volumes(uid), security == null ? null : security.getFsGroup());
+        if (source instanceof VolumeSpec.HostPlace) {
+            mounted.addHostPath(uid, spec.name(), path);
+        } else if (!(spec instanceof VolumeSpec.Content)) {
+            mounted.add(uid, spec.name(), path);
+        }
+        return path;
     }
 
     private Path mount(VolumeSpec volume, Pod pod, Path folder, @Nullable Long group) throws IOException {
@@ -175,8 +240,13 @@ public final class NodeVolumes implements VolumeManager {
 
     @Override
     public CompletionStage<List<Path>> mountParts(List<VolumePart> desired) {
-        return CompletableFuture.supplyAsync(
-                () -> desired.stream().map(this::mountPart).toList(), blocking);
+        if (desired.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return tasks.runForParts(
+                desired.getFirst().podUid(),
+                desired.getFirst().container(),
+                () -> desired.stream().map(this::mountPart).toList());
     }
 
     private Path mountPart(VolumePart part) {
@@ -197,11 +267,12 @@ public final class NodeVolumes implements VolumeManager {
 
     @Override
     public CompletionStage<Void> unmount(String podUid) {
-        return CompletableFuture.runAsync(() -> unmountAll(podUid), blocking);
+        return tasks.end(podUid).thenRunAsync(() -> unmountAll(podUid), blocking);
     }
 
     private void unmountAll(String podUid) {
         objects.forget(podUid);
+        mounted.forget(podUid);
         try {
             parts.unmount(podUid);
             IOException failure = null;
@@ -293,6 +364,11 @@ public final class NodeVolumes implements VolumeManager {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public void reportVolumesInUseWith(Runnable reporter) {
+        csi.reportWith(reporter);
     }
 
     private Path volumes(String uid) {

@@ -124,6 +124,11 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
     }
 
     @Override
+    public @Nullable JsonNode node(String name) {
+        return get(ResourceKey.clusterScoped(Resources.NODES, name));
+    }
+
+    @Override
     public @Nullable JsonNode attachment(String name) {
         return get(ResourceKey.clusterScoped(Resources.VOLUME_ATTACHMENTS, name));
     }

@@ -3,16 +3,20 @@ package dev.troupe.storage;
 import dev.troupe.storage.plan.VolumeSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Which pods of this node use which PersistentVolumes. Each pod has a folder with the volume's name among its own volumes,
  * so that this survives a restart.
  */
 final class VolumeUsers {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeUsers.class);
     private static final String PLUGIN = "troupe~local-volume";
 
     /** Exists in the folder when the volume has got the pod's group. */
@@ -81,7 +85,11 @@ final class VolumeUsers {
         Path done = mark(uid, volume.volume()).resolve(GROUP);
         if (hasGroups && !volume.isReadOnly() && !Files.exists(done)) {
             VolumeOwnership.offerToGroup(root, pod);
-            Files.createFile(done);
+            try {
+                Files.createFile(done);
+            } catch (FileAlreadyExistsException twice) {
+                LOG.debug("pod {} has several volumes of PersistentVolume {}", uid, volume.volume());
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.troupe.protocol.volume.csi.CsiVolume;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.plan.CsiVolumeSource;
 import dev.troupe.storage.port.Mounts;
+import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -89,9 +90,15 @@ class ITCsiVolumes {
     }
 
     @BeforeEach
-    void restart() {
+    void start() {
+        cluster.create(Builders.node("n1"));
+        restart();
+    }
+
+    private void restart() {
         VolumeLookup lookup = new VolumeLookup(cluster, cluster, EventRecorder.NONE, InstantSource.system(), Map::of);
         volumes = Volumes.of(folder, new NoImageMounts(), _ -> driver, lookup);
+        Volumes.reportTo(cluster, volumes);
     }
 
     @AfterEach

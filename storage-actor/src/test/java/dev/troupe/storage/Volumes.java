@@ -2,6 +2,8 @@ package dev.troupe.storage;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.KubeletPaths;
@@ -29,6 +31,18 @@ final class Volumes {
                 .put("name", claim)
                 .put("uid", created.header().uid());
         cluster.create(tree);
+    }
+
+    /** Writes the volumes in use to the Node {@code n1} whenever they change, as its agent would. */
+    static void reportTo(InMemoryCluster cluster, NodeVolumes volumes) {
+        volumes.reportVolumesInUseWith(() -> report(cluster, volumes));
+    }
+
+    static void report(InMemoryCluster cluster, NodeVolumes volumes) {
+        cluster.edit(
+                ResourceKey.clusterScoped(Resources.NODES, "n1"),
+                tree -> volumes.volumesInUse()
+                        .forEach(Json.child(tree, "status").putArray("volumesInUse")::add));
     }
 
     static NodeVolumes of(Path state, ImageMounts images, VolumeLookup objects) {

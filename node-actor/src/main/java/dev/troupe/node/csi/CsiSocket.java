@@ -18,6 +18,7 @@ import dev.troupe.node.csi.proto.VolumeCapability.BlockVolume;
 import dev.troupe.node.csi.proto.VolumeCapability.MountVolume;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiVolume;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,14 @@ import java.util.stream.Collectors;
 final class CsiSocket implements CsiDriver, AutoCloseable {
     /** As a kubelet: attaching a disk to a machine can take this long. */
     private static final long TIMEOUT_SECONDS = 120;
+
+    /** After these errors the driver may still be working on the call, or on an earlier one. */
+    private static final Set<Status.Code> UNCERTAIN = Set.of(
+            Status.Code.CANCELLED,
+            Status.Code.DEADLINE_EXCEEDED,
+            Status.Code.UNAVAILABLE,
+            Status.Code.RESOURCE_EXHAUSTED,
+            Status.Code.ABORTED);
 
     private final UnixSocketChannel channel;
     private final Set<RPC.Type> abilities;
@@ -62,10 +71,13 @@ final class CsiSocket implements CsiDriver, AutoCloseable {
                     .withWaitForReady()
                     .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         } catch (StatusRuntimeException e) {
-            throw new IOException(
-                    "rpc error: code = " + e.getStatus().getCode() + " desc = "
-                            + e.getStatus().getDescription(),
-                    e);
+            Status status = e.getStatus();
+            String message = "rpc error: code = " + status.getCode() + " desc = " + status.getDescription();
+            // An error with a cause is the connection's, and not the driver's answer.
+            if (UNCERTAIN.contains(status.getCode()) || status.getCause() != null) {
+                throw new IOException(message, e);
+            }
+            throw new Refusal(message, status.getCode() == Status.Code.NOT_FOUND);
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param runtimeVersion {@code containerd://1.6.20}
  * @param pressure which resources are scarce
  * @param storage null until the agent has checked it
- * @param volumesInUse attached volumes that are mounted
+ * @param volumesInUse CSI volumes that are mounted or about to be
  */
 public record NodeFacts(
         String name,

@@ -64,10 +64,10 @@ public sealed interface PodAction {
         }
     }
 
-    /** Renews the service account tokens in the pod's volumes that expire soon, and what drivers want to update. */
-    record RenewTokens() implements PodAction {
-        /** Not that of mounting: a time to wait for the next renewal must not delay anything else. */
-        public static final String FAILURES = "tokens";
+    /** Updates mounted volumes: their content, tokens that expire soon, and what drivers want. No container waits for it. */
+    record UpdateVolumes() implements PodAction {
+        /** Not that of mounting: a time to wait for the next update must not delay anything else. */
+        public static final String FAILURES = "volume-updates";
 
         @Override
         public String key() {

@@ -51,7 +51,7 @@ final class RunPlan {
                 draft.add(new PodAction.CheckStorage());
             }
             if (hasChangingVolumes()) {
-                draft.add(new PodAction.RenewTokens());
+                draft.add(new PodAction.UpdateVolumes());
             }
             return;
         }
@@ -64,15 +64,16 @@ final class RunPlan {
         }
     }
 
-    /** Tokens expire, and drivers may want to update their volumes. */
+    /** Objects change, tokens expire, and drivers may want to update their volumes. */
     private boolean hasChangingVolumes() {
         return pod.getSpec().getVolumes().stream()
                 .anyMatch(volume -> volume.getCsi() != null
                         || volume.getPersistentVolumeClaim() != null
                         || volume.getEphemeral() != null
-                        || (volume.getProjected() != null
-                                && volume.getProjected().getSources().stream()
-                                        .anyMatch(source -> source.getServiceAccountToken() != null)));
+                        || volume.getConfigMap() != null
+                        || volume.getSecret() != null
+                        || volume.getDownwardAPI() != null
+                        || volume.getProjected() != null);
     }
 
     private void makeSandbox(Optional<Sandbox> ready) {

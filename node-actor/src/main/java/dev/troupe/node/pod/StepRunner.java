@@ -108,11 +108,12 @@ public final class StepRunner {
                         .thenCompose(permitted -> createSandbox(create, pod(subject), subject.events()));
             case PodAction.StopSandbox stop -> done(runtime.stopPodSandbox(stop.id()));
             case PodAction.RemoveSandbox remove -> done(runtime.removePodSandbox(remove.id()));
-            case PodAction.MountVolumes _, PodAction.RenewTokens _ ->
+            case PodAction.MountVolumes mount ->
                 volumes.mount(pod(subject)).thenApply(paths -> {
                     VolumeMetrics.mounted(pod(subject), paths);
                     return new Outcome.Mounted(paths);
                 });
+            case PodAction.UpdateVolumes update -> done(volumes.update(pod(subject)));
             case PodAction.UnmountVolumes unmount -> {
                 VolumeMetrics.unmounted(subject.uid());
                 yield done(volumes.unmount(subject.uid()));
@@ -217,7 +218,7 @@ public final class StepRunner {
                 subject.events().warning("FailedCreatePodSandBox", "Failed to create pod sandbox: " + message);
             case PodAction.StopSandbox stop ->
                 subject.events().warning("FailedKillPod", "error killing pod: " + message);
-            case PodAction.MountVolumes _, PodAction.RenewTokens _ ->
+            case PodAction.MountVolumes _, PodAction.UpdateVolumes _ ->
                 subject.events().warning("FailedMount", message);
             case PodAction.UnmountVolumes unmount -> subject.events().warning("FailedUnmount", message);
             case PodAction.KillContainer kill ->

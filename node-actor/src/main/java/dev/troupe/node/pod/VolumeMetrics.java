@@ -2,6 +2,7 @@ package dev.troupe.node.pod;
 
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
+import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.volume.PodClaims;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,7 +64,7 @@ final class VolumeMetrics {
     }
 
     /**
-     * Call this directly after mounting, when the file systems answer.
+     * Adds the claims of a pod, except those on file systems with a server.
      *
      * @param paths by volume name
      */
@@ -91,13 +93,23 @@ final class VolumeMetrics {
         return volume.getEphemeral() == null ? "" : PodClaims.ephemeral(pod, volume.getName());
     }
 
+    /** Asks the list of mounts first, because a look at the folder would wait for its server. */
     private static boolean isLocalFolder(Path path) {
         try {
-            String type = Files.getFileStore(path).type();
-            return Files.isDirectory(path) && REMOTE.stream().noneMatch(type::startsWith);
+            List<MountPoint> mounts = MountPoint.all();
+            return !isRemote(path, mounts) && !isRemote(path.toRealPath(), mounts) && Files.isDirectory(path);
         } catch (IOException e) {
             LOG.debug("cannot look at {}", path, e);
             return false;
         }
+    }
+
+    /** @param mounts in the order in which they were made */
+    static boolean isRemote(Path path, List<MountPoint> mounts) {
+        return mounts.stream()
+                .filter(mount -> path.startsWith(mount.path()))
+                .reduce((above, next) -> next.path().startsWith(above.path()) ? next : above)
+                .filter(mount -> REMOTE.stream().anyMatch(mount.type()::startsWith))
+                .isPresent();
     }
 }

@@ -34,8 +34,8 @@ final class WorkerMemory {
     /** The same interval as a kubelet. */
     private static final Duration STORAGE_CHECKS = Duration.ofSeconds(10);
 
-    /** How often tokens are looked at; those that expire soon are renewed. */
-    private static final Duration TOKEN_CHECKS = Duration.ofMinutes(1);
+    /** How often volumes are updated without a change of an object: tokens that expire soon are renewed. */
+    private static final Duration VOLUME_UPDATES = Duration.ofMinutes(1);
 
     /** Others may have left the node. */
     private static final Duration ROOM_CHECKS = Duration.ofSeconds(10);
@@ -107,11 +107,12 @@ final class WorkerMemory {
             failures.remove(step.failureKey());
         }
         switch (outcome) {
+            case Outcome.Done done when readOld && step instanceof PodAction.UpdateVolumes -> {}
             case Outcome.Done done -> done(step, now);
             case Outcome.Mounted paths -> {
                 volumes = readOld ? VolumeState.NOT_MOUNTED : VolumeState.MOUNTED;
                 mounted = paths.paths();
-                failures.put(PodAction.RenewTokens.FAILURES, new Retry(0, now.plus(TOKEN_CHECKS)));
+                failures.put(PodAction.UpdateVolumes.FAILURES, new Retry(0, now.plus(VOLUME_UPDATES)));
             }
             case Outcome.ImageReady ready -> {
                 if (step instanceof PodAction.EnsureImage ensure) {
@@ -194,7 +195,8 @@ final class WorkerMemory {
             case PodAction.CreateSandbox create -> {}
             case PodAction.Resize resize -> {}
             case PodAction.RemoveSandbox remove -> {}
-            case PodAction.RenewTokens renew -> {}
+            case PodAction.UpdateVolumes update ->
+                failures.put(step.failureKey(), new Retry(0, now.plus(VOLUME_UPDATES)));
             case PodAction.MountVolumes mount -> {}
             case PodAction.EnsureImage ensure -> {}
             case PodAction.StartContainer start -> {}
@@ -213,7 +215,7 @@ final class WorkerMemory {
             case PodAction.RemoveContainer remove -> true;
             case PodAction.CheckStorage check -> false;
             case PodAction.Resize resize -> false;
-            case PodAction.RenewTokens renew -> false;
+            case PodAction.UpdateVolumes update -> false;
             case PodAction.MountVolumes mount -> false;
             case PodAction.UnmountVolumes unmount -> false;
             case PodAction.EnsureImage ensure -> false;
@@ -243,9 +245,7 @@ final class WorkerMemory {
 
     /** An object that the pod refers to has changed: read it again, and retry failed steps at once. */
     void referencesChanged() {
-        if (volumes == VolumeState.MOUNTED) {
-            volumes = VolumeState.NOT_MOUNTED;
-        }
+        failures.remove(PodAction.UpdateVolumes.FAILURES);
         failures.remove(PodAction.VOLUMES);
         retryConfiguration();
         executing.stream()

@@ -52,6 +52,7 @@ class PluginRegistryTest {
     private final List<NodePublishVolumeRequest> requests = new ArrayList<>();
     private PluginRegistry registry;
     private Server server;
+    private volatile Status status = Status.INTERNAL;
 
     @BeforeEach
     void start() throws IOException {
@@ -126,7 +127,7 @@ class PluginRegistryTest {
         public void nodePublishVolume(
                 NodePublishVolumeRequest request, StreamObserver<NodePublishVolumeResponse> reply) {
             requests.add(request);
-            reply.onError(Status.INTERNAL.withDescription("disk full").asRuntimeException());
+            reply.onError(status.withDescription("disk full").asRuntimeException());
         }
     }
 
@@ -155,7 +156,19 @@ class PluginRegistryTest {
                 Map.of(),
                 Map.of());
         assertThatThrownBy(() -> driver.publish(volume, "/staging", "/target", true))
-                .hasMessage("rpc error: code = INTERNAL desc = disk full");
+                .hasMessage("rpc error: code = INTERNAL desc = disk full")
+                .isInstanceOfSatisfying(
+                        CsiDriver.Refusal.class,
+                        refusal -> assertThat(refusal.isVolumeUnknown()).isFalse());
+        status = Status.NOT_FOUND;
+        assertThatThrownBy(() -> driver.publish(volume, "/staging", "/target", true))
+                .isInstanceOfSatisfying(
+                        CsiDriver.Refusal.class,
+                        refusal -> assertThat(refusal.isVolumeUnknown()).isTrue());
+        status = Status.ABORTED;
+        assertThatThrownBy(() -> driver.publish(volume, "/staging", "/target", true))
+                .as("an earlier call may still run")
+                .isExactlyInstanceOf(IOException.class);
         assertThat(requests.getFirst().getVolumeCapability().getMount().getMountFlagsList())
                 .containsExactly("noatime");
         assertThat(requests.getFirst().getVolumeCapability().getAccessMode().getMode())

@@ -317,7 +317,7 @@ class PodPlannerTest {
         assertThat(Scene.ready(volume.formatted("\"csi\":{\"driver\":\"d\"}"))
                         .running("main", 0)
                         .steps())
-                .containsExactly(new PodAction.RenewTokens());
+                .containsExactly(new PodAction.UpdateVolumes());
         assertThat(Scene.ready(volume.formatted("\"emptyDir\":{}"))
                         .running("main", 0)
                         .steps())

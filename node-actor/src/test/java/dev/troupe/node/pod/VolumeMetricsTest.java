@@ -2,12 +2,14 @@ package dev.troupe.node.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.testkit.Metrics;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +47,19 @@ class VolumeMetricsTest {
     private static double bytes(String name, String claim) {
         return Metrics.value(
                 "kubelet_volume_stats_" + name + "_bytes", "namespace", "default", "persistentvolumeclaim", claim);
+    }
+
+    @Test
+    void theListOfMountsShowsWhichFoldersHaveAServer() {
+        List<MountPoint> mounts = List.of(
+                new MountPoint(Path.of("/shared"), "nfs4", "files:/export"),
+                new MountPoint(Path.of("/"), "ext4", "/dev/sda"),
+                new MountPoint(Path.of("/shared/cache"), "tmpfs", "tmpfs"));
+        assertThat(VolumeMetrics.isRemote(Path.of("/shared"), mounts)).isTrue();
+        assertThat(VolumeMetrics.isRemote(Path.of("/shared/data"), mounts)).isTrue();
+        assertThat(VolumeMetrics.isRemote(Path.of("/shared/cache/data"), mounts))
+                .isFalse();
+        assertThat(VolumeMetrics.isRemote(Path.of("/shared2"), mounts)).isFalse();
     }
 
     @Test

@@ -37,6 +37,21 @@ class WorkerMemoryTest {
     }
 
     @Test
+    void whatChangesDuringAnUpdateIsWrittenAtOnceWhileContainersMayStart() {
+        PodAction update = new PodAction.UpdateVolumes();
+        mounted();
+        memory.begun(update);
+        memory.referencesChanged();
+        assertThat(seen().volumes()).isEqualTo(VolumeState.MOUNTED);
+        memory.ended(update, new Outcome.Done(), 1, NOW);
+        assertThat(seen().failures()).isEmpty();
+        memory.begun(update);
+        memory.ended(update, new Outcome.Done(), 1, NOW);
+        assertThat(seen().failures())
+                .containsExactly(Map.entry(update.failureKey(), new PodWorkerState.Retry(0, NOW.plusSeconds(60))));
+    }
+
+    @Test
     void mountThatFailedForWantOfWhatHasComeSinceDoesNotWait() {
         memory.begun(MOUNT);
         memory.referencesChanged();

@@ -10,13 +10,22 @@ import java.util.concurrent.CompletionStage;
 public interface VolumeManager {
 
     /**
-     * Mounts every volume of the pod and updates those with content from objects (ConfigMap, Secret). Completes with
-     * the host path of each volume by its name; fails with {@link VolumeFailure}.
+     * Mounts every volume of the pod and updates those with content from objects (ConfigMap, Secret). A mounted volume
+     * that cannot be updated stays as it is. Completes with the host path of each volume by its name; fails with
+     * {@link VolumeFailure} if containers cannot use one of them.
      */
     CompletionStage<Map<String, Path>> mount(Pod pod);
 
     /**
-     * Mounts parts of volumes at their own paths, so that containers cannot redirect them by changing the volume.
+     * Updates the volumes of a pod after {@link #mount}, each by itself. Fails with {@link VolumeFailure} if one of them is
+     * not up to date; containers can still use it.
+     */
+    default CompletionStage<Void> update(Pod pod) {
+        return mount(pod).thenAccept(_ -> {});
+    }
+
+    /**
+     * Mounts one container's parts of volumes at their own paths, so that it cannot redirect them by changing the volume.
      * Creates missing directories. Completes with the paths in the same order; fails with {@link VolumeFailure}.
      */
     CompletionStage<List<Path>> mountParts(List<VolumePart> parts);
@@ -27,10 +36,13 @@ public interface VolumeManager {
     /** The uids of pods that have volumes on this node. */
     java.util.Set<String> mountedPods();
 
-    /** The attached volumes that pods use, with their names in {@code status.volumesInUse} of the Node. */
+    /** The CSI volumes that are mounted or about to be, with their names in {@code status.volumesInUse} of the Node. */
     default List<String> volumesInUse() {
         return List.of();
     }
+
+    /** Sets what is called when the Node must get {@link #volumesInUse} again: mounts wait for it. It must not block. */
+    default void reportVolumesInUseWith(Runnable reporter) {}
 
     /** A volume that cannot be mounted at the moment; callers retry. The message is for the FailedMount event. */
     final class VolumeFailure extends RuntimeException {

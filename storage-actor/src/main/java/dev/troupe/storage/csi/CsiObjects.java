@@ -15,6 +15,10 @@ public interface CsiObjects {
     @Nullable
     JsonNode attachment(String name);
 
+    /** A Node as the API has it now; null if it does not exist. */
+    @Nullable
+    JsonNode node(String name);
+
     /** A PersistentVolume; null if it does not exist. */
     @Nullable
     JsonNode volume(String name);

@@ -6,21 +6,49 @@ import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a node must know to unmount a volume after a crash. The file exists before the driver is called. It has the same
- * name and fields as a kubelet's.
+ * What a node must know to unmount a volume after a crash. The file exists before the driver is called. It has the name
+ * of a kubelet's, and its fields among others.
  *
  * @param folder of this volume of this pod
  * @param attachment the name of the VolumeAttachment; empty for none
  * @param staging the path of the volume's staging folder for its driver; empty for none
  */
-record VolumeRecord(Path folder, String driver, String handle, String attachment, String staging, boolean isBlock) {
+record VolumeRecord(
+        Path folder,
+        String driver,
+        String handle,
+        String attachment,
+        String staging,
+        boolean isBlock,
+        boolean isEphemeral,
+        Progress progress) {
     private static final String FILE = "vol_data.json";
+
+    /** How far the mount may have come. A call whose result is unknown counts as done. */
+    enum Progress {
+        /** The driver has done nothing. */
+        RESERVED,
+        STAGED,
+        PUBLISHED,
+        /** It is certainly published, and its files have the pod's group. */
+        READY
+    }
+
+    boolean has(Progress step) {
+        return progress.compareTo(step) >= 0;
+    }
+
+    VolumeRecord at(Progress step) {
+        return new VolumeRecord(folder, driver, handle, attachment, staging, isBlock, isEphemeral, step);
+    }
 
     void write() throws IOException {
         DurableFiles.createDirectories(folder);
@@ -29,7 +57,9 @@ record VolumeRecord(Path folder, String driver, String handle, String attachment
                 .put("volumeHandle", handle)
                 .put("attachmentID", attachment)
                 .put("stagingPath", staging)
-                .put("block", isBlock));
+                .put("block", isBlock)
+                .put("ephemeral", isEphemeral)
+                .put("progress", progress.name()));
         DurableFiles.write(folder.resolve(FILE), DurableFiles.Access.READABLE, content);
     }
 
@@ -54,17 +84,24 @@ record VolumeRecord(Path folder, String driver, String handle, String attachment
     /** The records in a folder of volumes. */
     static List<VolumeRecord> in(Path volumes) throws IOException {
         List<VolumeRecord> found = new ArrayList<>();
-        if (Files.isDirectory(volumes)) {
-            try (Stream<Path> folders = Files.list(volumes)) {
-                for (Path folder : folders.toList()) {
-                    Path file = folder.resolve(FILE);
-                    if (hasContent(file)) {
-                        found.add(read(folder, Json.read(Files.readString(file))));
-                    }
-                }
+        try (Stream<Path> folders = Files.list(volumes)) {
+            for (Path folder : folders.toList()) {
+                of(folder).ifPresent(found::add);
             }
+        } catch (NoSuchFileException none) {
+            return List.of();
         }
         return found;
+    }
+
+    /** The record in the folder of a volume. Another thread may delete it at any time. */
+    static Optional<VolumeRecord> of(Path folder) throws IOException {
+        try {
+            Path file = folder.resolve(FILE);
+            return hasContent(file) ? Optional.of(read(folder, Json.read(Files.readString(file)))) : Optional.empty();
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        }
     }
 
     private static VolumeRecord read(Path folder, JsonNode content) {
@@ -74,7 +111,10 @@ record VolumeRecord(Path folder, String driver, String handle, String attachment
                 Json.text(content, "volumeHandle"),
                 Json.text(content, "attachmentID"),
                 Json.text(content, "stagingPath"),
-                content.path("block").asBoolean());
+                content.path("block").asBoolean(),
+                content.path("ephemeral").asBoolean(),
+                // Older versions wrote none, and used every volume that had a mount.
+                Progress.valueOf(content.path("progress").asText(Progress.READY.name())));
     }
 
     boolean isSameVolume(VolumeRecord other) {

@@ -17,11 +17,11 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class VolumePlan {
     private static final long TOKEN_SECONDS = 3600;
     private static final int DEFAULT_MODE = 0644;
+    private static final String CONFIG_MAP = "kubernetes.io~configmap";
+    private static final String SECRET = "kubernetes.io~secret";
+    private static final String DOWNWARD_API = "kubernetes.io~downward-api";
+    private static final String PROJECTED = "kubernetes.io~projected";
 
     private final Pod pod;
     private final VolumeObjects objects;
@@ -38,17 +42,27 @@ public final class VolumePlan {
         this.objects = objects;
     }
 
-    /** @throws VolumeFailure if a volume cannot be provided as the pod specifies */
-    public List<VolumeSpec> volumes() {
-        List<VolumeSpec> planned = new ArrayList<>();
-        for (Volume volume : pod.getSpec().getVolumes()) {
-            try {
-                planned.add(plan(volume));
-            } catch (ContentFailure e) {
-                throw failure(volume.getName(), e.text());
-            }
+    /** @throws VolumeFailure if the volume cannot be provided as the pod specifies */
+    public VolumeSpec volume(Volume volume) {
+        try {
+            return plan(volume);
+        } catch (ContentFailure e) {
+            throw failure(volume.getName(), e.text());
         }
-        return planned;
+    }
+
+    /** The plugin folder of a volume with content; empty for other types. */
+    public static Optional<String> contentPlugin(Volume volume) {
+        if (volume.getConfigMap() != null) {
+            return Optional.of(CONFIG_MAP);
+        }
+        if (volume.getSecret() != null) {
+            return Optional.of(SECRET);
+        }
+        if (volume.getDownwardAPI() != null) {
+            return Optional.of(DOWNWARD_API);
+        }
+        return volume.getProjected() == null ? Optional.empty() : Optional.of(PROJECTED);
     }
 
     /** The failure in the words of a kubelet's FailedMount event. */
@@ -85,7 +99,7 @@ public final class VolumePlan {
             var source = volume.getConfigMap();
             return new VolumeSpec.Content(
                     name,
-                    "kubernetes.io~configmap",
+                    CONFIG_MAP,
                     false,
                     configMap(source.getName(), source.getOptional(), source.getItems(), source.getDefaultMode()));
         }
@@ -93,17 +107,17 @@ public final class VolumePlan {
             var source = volume.getSecret();
             return new VolumeSpec.Content(
                     name,
-                    "kubernetes.io~secret",
+                    SECRET,
                     true,
                     secret(source.getSecretName(), source.getOptional(), source.getItems(), source.getDefaultMode()));
         }
         if (volume.getDownwardAPI() != null) {
             var source = volume.getDownwardAPI();
             return new VolumeSpec.Content(
-                    name, "kubernetes.io~downward-api", true, downward(source.getItems(), source.getDefaultMode()));
+                    name, DOWNWARD_API, true, downward(source.getItems(), source.getDefaultMode()));
         }
         if (volume.getProjected() != null) {
-            return new VolumeSpec.Content(name, "kubernetes.io~projected", true, projected(volume));
+            return new VolumeSpec.Content(name, PROJECTED, true, projected(volume));
         }
         throw PersistentVolumeSource.unsupported(Json.toTree(volume), Set.of("name"));
     }

@@ -60,7 +60,9 @@ class ClaimedVolumeTest {
         Pod pod = Json.as(Json.read("""
             {"metadata": {"namespace": "default", "name": "web", "uid": "pod-2"}, "spec": {"containers": [],
              "volumes": [{"name": "files", %s}]}}""".formatted(source)), Pod.class);
-        return new VolumePlan(pod, new Objects()).volumes();
+        return pod.getSpec().getVolumes().stream()
+                .map(new VolumePlan(pod, new Objects())::volume)
+                .toList();
     }
 
     private List<VolumeSpec> plan() {

@@ -36,7 +36,9 @@ class VolumesWithoutDriverTest {
                                 + volume + "}],\"containers\":[{\"name\":\"c\"}]}}"),
                 Pod.class);
         VolumePlan plan = new VolumePlan(pod, NOTHING);
-        assertThatThrownBy(plan::volumes).as(volume).hasMessageContaining(why);
+        assertThatThrownBy(() -> plan.volume(pod.getSpec().getVolumes().getFirst()))
+                .as(volume)
+                .hasMessageContaining(why);
     }
 
     @Test

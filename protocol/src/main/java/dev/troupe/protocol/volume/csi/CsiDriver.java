@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /**
  * The node service of a CSI driver. All paths are those of a kubelet, as the driver's container sees them. All methods
- * block, may be repeated, and fail with the driver's message.
+ * block, may be repeated, and fail with the driver's message: with a {@link Refusal} if the call has ended, otherwise the
+ * driver may have done its work, or may still do it.
  */
 public interface CsiDriver {
     /** What a driver can do besides publishing volumes. */
@@ -14,6 +15,23 @@ public interface CsiDriver {
         EXPAND,
         /** It gives files to the pod's group itself. */
         SET_GROUP
+    }
+
+    /** The driver has answered a call with an error, and does not go on with it. */
+    final class Refusal extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final boolean isVolumeUnknown;
+
+        public Refusal(String message, boolean isVolumeUnknown) {
+            super(message);
+            this.isVolumeUnknown = isVolumeUnknown;
+        }
+
+        /** Whether the driver says that the volume does not exist. */
+        public boolean isVolumeUnknown() {
+            return isVolumeUnknown;
+        }
     }
 
     boolean has(Ability ability) throws IOException;

@@ -1,0 +1,73 @@
+package dev.troupe.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.node.adapter.simulated.Behaviour;
+import dev.troupe.testkit.PodBuilder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the agent does when the volumes of a running pod change or fail. */
+@SuppressWarnings("NullAway.Init") // JUnit sets the folder before each test
+class NodeAgentVolumesTest {
+    @TempDir
+    Path folder;
+
+    private AgentHarness agent;
+    private ResourceKey settings;
+
+    @BeforeEach
+    void start() {
+        agent = new AgentHarness(folder, Behaviour.IMMEDIATE);
+        settings = agent.cluster.create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "default", "name": "settings"}}""")).key();
+        PodBuilder pod = agent.pod("web");
+        pod.spec()
+                .putArray("volumes")
+                .addObject()
+                .put("name", "v")
+                .putObject("configMap")
+                .put("name", "settings");
+        agent.cluster.create(pod);
+        agent.awaitPhase("web", "Running");
+    }
+
+    @AfterEach
+    void close() {
+        agent.close();
+    }
+
+    @Test
+    void aContainerRestartsAlthoughAVolumeCannotBeUpdated() throws Exception {
+        agent.volumes.failure = "MountVolume.SetUp failed for volume \"v\" : configmap \"settings\" not found";
+        agent.cluster.remove(settings);
+        await().until(() -> agent.events.messages("FailedMount").contains(agent.volumes.failure));
+        agent.runtime.exit(agent.running("main").id(), 1);
+        agent.passTimeUntil(
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(5),
+                () -> agent.container("web").path("restartCount").asInt() == 1);
+        assertThat(agent.runs("main")).isTrue();
+    }
+
+    @Test
+    void theNodeListsAVolumeAsSoonAsItIsWanted() {
+        agent.ready.join();
+        agent.volumes.inUse = List.of("kubernetes.io/csi/disk^1");
+        agent.volumes.reporter.run();
+        ResourceKey node = ResourceKey.clusterScoped(Resources.NODES, AgentHarness.NODE);
+        await().untilAsserted(() -> assertThat(
+                        Json.texts(agent.cluster.existing(node).tree().at("/status/volumesInUse")))
+                .isEqualTo(agent.volumes.inUse));
+    }
+}
