@@ -302,6 +302,7 @@ roles:
   system:controller:pv-protection-controller:
     rules:
       - read,update,patch core persistentvolumes
+      - read,patch core nodes
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/pv-protection-controller]
   system:controller:pvc-protection-controller:

@@ -29,6 +29,7 @@ import dev.troupe.app.cli.TokenCommand;
 import dev.troupe.app.cli.UpCommand;
 import dev.troupe.app.cli.UpgradeCommand;
 import dev.troupe.app.cli.UserCommand;
+import dev.troupe.app.cli.VolumeCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,6 +56,7 @@ public sealed class Main implements Runnable {
                 KubectlCommand.class,
                 KubeCommand.class,
                 ImageCommand.class,
+                VolumeCommand.class,
                 NodeCommand.class,
                 ChaosCommand.class,
                 ReplayCommand.class,

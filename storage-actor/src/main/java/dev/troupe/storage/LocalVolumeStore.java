@@ -8,8 +8,10 @@ import dev.troupe.storage.port.HostStorage;
 import dev.troupe.storage.port.Mounts;
 import dev.troupe.storage.port.VolumeImages;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,6 +28,7 @@ final class LocalVolumeStore {
     static final String DELETE = "Delete";
 
     private static final int EVERYBODY = 0777;
+    private static final List<String> IMAGE_ENDINGS = List.of("", ".new", ".grows", ".grows.partial");
 
     private final VolumeUsers users;
     private final Path folders;
@@ -89,7 +92,7 @@ final class LocalVolumeStore {
         }
     }
 
-    /** Keeps what is to happen to the volume's content when its PersistentVolume is gone. */
+    /** Stores the volume's reclaim policy, which is needed when its PersistentVolume is gone. */
     void setPolicy(String name, String policy) throws IOException {
         if (!policy(name).equals(policy)) {
             DurableFiles.createDirectories(policies);
@@ -215,12 +218,43 @@ final class LocalVolumeStore {
             if (Files.isDirectory(folder)) {
                 FileTrees.delete(folder);
             }
-            for (String ending : new String[] {"", ".new", ".grows", ".grows.partial"}) {
+            for (String ending : IMAGE_ENDINGS) {
                 Files.deleteIfExists(images.resolve(name + ending));
             }
             Files.deleteIfExists(policies.resolve(name));
         }
         locks.remove(name);
+    }
+
+    /**
+     * Deletes an unused volume that is only an empty folder, such as the mount point of a device.
+     *
+     * @return whether it is deleted
+     */
+    boolean deleteIfEmpty(String name) throws IOException {
+        try (Held _ = hold(name)) {
+            Path folder = folders.resolve(name);
+            if (users.isUsed(name) || !content(name).equals(folder)) {
+                return false;
+            }
+            try {
+                Files.deleteIfExists(folder);
+            } catch (DirectoryNotEmptyException hasContent) {
+                return false;
+            }
+            Files.deleteIfExists(policies.resolve(name));
+        }
+        locks.remove(name);
+        return true;
+    }
+
+    /** The file or folder that holds a volume's content. */
+    Path content(String name) {
+        return IMAGE_ENDINGS.stream()
+                .map(ending -> images.resolve(name + ending))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(folders.resolve(name));
     }
 
     /** The names of all volumes on this node. */

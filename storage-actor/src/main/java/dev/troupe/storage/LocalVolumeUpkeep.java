@@ -1,6 +1,7 @@
 package dev.troupe.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
@@ -8,6 +9,7 @@ import dev.troupe.storage.plan.PersistentVolumeSource;
 import dev.troupe.storage.plan.VolumeSpec;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,53 +24,46 @@ final class LocalVolumeUpkeep {
 
     private final LocalVolumeStore store;
     private final VolumeLookup objects;
+    private final String node;
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
     /** The sizes that the claims are known to have. They spare a request for each volume. */
     private final Map<String, String> sizes = new ConcurrentHashMap<>();
 
-    LocalVolumeUpkeep(LocalVolumeStore store, VolumeLookup objects) {
+    LocalVolumeUpkeep(LocalVolumeStore store, VolumeLookup objects, String node) {
+        this.node = node;
         this.store = store;
         this.objects = objects;
     }
 
     void run() {
+        JsonNode own = objects.nodeInView(node);
+        LocalVolumeDeletions deletions = new LocalVolumeDeletions(store, own);
         try {
             for (String name : store.present()) {
-                compare(name);
+                compare(name, deletions);
             }
-        } catch (IOException e) {
+            ObjectNode annotations = deletions.annotations();
+            if (!annotations.isEmpty() && !own.isMissingNode()) {
+                objects.annotateNode(node, annotations);
+            }
+        } catch (IOException | CompletionException e) {
             LOG.warn("cannot list the volumes of this node: {}", Failures.text(e));
         }
     }
 
-    private void deleted(String name) throws IOException {
-        String policy = store.policy(name);
-        if (policy.equals(LocalVolumeStore.DELETE)) {
-            store.delete(name);
-            sizes.remove(name);
-            LOG.info("deleted the content of volume {}", name);
-            return;
-        }
-        store.close(name);
-        if (!policy.equals(told.put(name, policy))) {
-            LOG.info(
-                    "volume {} is deleted, but its content stays, because its reclaim policy was {}",
-                    name,
-                    policy.isEmpty() ? "unknown" : policy);
-        }
-    }
-
-    private void compare(String name) {
+    private void compare(String name, LocalVolumeDeletions deletions) {
         JsonNode claim = null;
         try {
             JsonNode volume = objects.volume(name);
             if (volume == null) {
-                deleted(name);
+                deletions.isMissing(name);
+                sizes.remove(name);
+                told.remove(name);
                 return;
             }
             if (PersistentVolumeSource.find(name, volume) instanceof VolumeSpec.LocalVolume local) {
-                store.setPolicy(name, local.policy());
+                deletions.exists(name, volume, local.policy());
                 store.close(name);
                 claim = store.isUsed(name) ? claimToEnlarge(name, volume) : null;
                 if (store.resize(local) && claim != null) {
@@ -77,6 +72,7 @@ final class LocalVolumeUpkeep {
             }
             told.remove(name);
         } catch (IOException | VolumeFailure e) {
+            deletions.postpone(name);
             String cause = Failures.text(e);
             if (!cause.equals(told.put(name, cause))) {
                 LOG.warn("cannot delete or resize volume {}: {}", name, cause);

@@ -73,7 +73,7 @@ public final class NodeVolumes implements VolumeManager {
         this.parts = new VolumeParts(pods, mounts);
         this.users = new VolumeUsers(pods);
         this.local = new LocalVolumeStore(state, host, users);
-        this.upkeep = new LocalVolumeUpkeep(local, objects);
+        this.upkeep = new LocalVolumeUpkeep(local, objects, csi.node());
         this.csi = csi;
         this.objects = objects;
         this.blocking = blocking;

@@ -2,6 +2,7 @@ package dev.troupe.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -106,6 +107,26 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         WriteRequest.Patch write = new WriteRequest.Patch(
                 claimKey(claim.path("metadata")),
                 "status",
+                WriteRequest.PatchType.MERGE,
+                Json.write(patch),
+                WriteOptions.internal("node-agent", clock.instant()));
+        objects.write(write).toCompletableFuture().join();
+    }
+
+    /** A Node in the node's view; missing if it has none. */
+    JsonNode nodeInView(String name) {
+        return feed.find(ResourceKey.clusterScoped(Resources.NODES, name))
+                .<JsonNode>map(StoredObject::tree)
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** @param annotations as in a merge patch */
+    void annotateNode(String name, ObjectNode annotations) {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").set("annotations", annotations);
+        WriteRequest.Patch write = new WriteRequest.Patch(
+                ResourceKey.clusterScoped(Resources.NODES, name),
+                "",
                 WriteRequest.PatchType.MERGE,
                 Json.write(patch),
                 WriteOptions.internal("node-agent", clock.instant()));

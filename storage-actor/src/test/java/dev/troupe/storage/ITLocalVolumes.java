@@ -9,6 +9,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.process.Subprocess;
 import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.protocol.volume.VolumeDeletion;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
@@ -116,6 +117,8 @@ class ITLocalVolumes {
         restart();
         assertThat(mount("second").resolve("fits")).hasSize(8 * MEBIBYTE);
         write(path.resolve("large"), 24);
+        Volumes.createNode(cluster);
+        Volumes.notify(cluster, "pv", VolumeDeletion.RECLAIMED);
         cluster.remove(ResourceKey.clusterScoped("persistentvolumes", "pv"));
         unmount("second");
         volumes.lookAfterVolumes();

@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.KubeletPaths;
+import dev.troupe.protocol.volume.VolumeDeletion;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import dev.troupe.storage.adapter.LinuxStorage;
 import dev.troupe.storage.csi.CsiVolumes;
@@ -16,7 +17,22 @@ import java.nio.file.Path;
 
 /** Creates the manager of a node's volumes for tests. */
 final class Volumes {
+    static final ResourceKey NODE = ResourceKey.clusterScoped(Resources.NODES, "n1");
+
     private Volumes() {}
+
+    static void createNode(InMemoryCluster cluster) {
+        cluster.create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "labels": {"kubernetes.io/hostname": "host-1"}}}"""));
+    }
+
+    /** Tells the node to delete the content of a volume. */
+    static void notify(InMemoryCluster cluster, String volume, VolumeDeletion reason) {
+        ObjectNode notice = (ObjectNode) VolumeDeletion.patch(volume, reason).at("/metadata/annotations");
+        cluster.edit(
+                NODE,
+                tree -> Json.child(Json.child(tree, "metadata"), "annotations").setAll(notice));
+    }
 
     /** Creates a claim in the namespace {@code default}, and its volume. */
     static void createBound(InMemoryCluster cluster, String claim, String volume) {

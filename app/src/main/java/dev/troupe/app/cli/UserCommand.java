@@ -57,7 +57,7 @@ public final class UserCommand implements Callable<Integer> {
             return CertificateRevocations.of(kubeconfig());
         }
 
-        private Path kubeconfig() {
+        Path kubeconfig() {
             Path local = where.directory().kubeconfig();
             Path usual = Files.exists(local) ? local : INITIALIZED;
             return kubeconfig == null ? usual : kubeconfig;

@@ -101,7 +101,7 @@ class ControllerRolesTest {
             Map.entry("ServiceProxy", List.of("system:controller:event-recorder")),
             Map.entry("NetworkPolicyAgent", List.of("system:controller:event-recorder")),
             Map.entry("Overlay", List.of()),
-            Map.entry("LocalVolumeUpkeep", List.of()),
+            Map.entry("LocalVolumeUpkeep", List.of("system:node")),
             Map.entry("ApiVirtualIp", List.of()),
             // These write with the rights of their server.
             Map.entry("ApiServiceChecks", List.of()),

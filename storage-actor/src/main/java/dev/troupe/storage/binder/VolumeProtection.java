@@ -44,6 +44,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     private final ObjectWriter volumeWriter;
     private final ObjectWriter classWriter;
     private final InstantSource clock;
+    private final VolumeDeletionNotices notices;
     private final AttributesClassUse classes = new AttributesClassUse();
     private final Map<ResourceKey, StoredObject> terminating = new HashMap<>();
     private final Map<ResourceKey, Set<ResourceKey>> claimsOfPods = new HashMap<>();
@@ -54,6 +55,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         this.volumeWriter = new ObjectWriter(context, "pv-protection-controller");
         this.classWriter = new ObjectWriter(context, "volumeattributesclass-protection-controller");
         this.clock = context.clock();
+        this.notices = new VolumeDeletionNotices(volumeWriter);
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {
@@ -65,6 +67,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         return List.of(
                 FeedFilter.of(Resources.PODS)
                         .matching(pod -> !pod.header().nodeName().isEmpty() && PodClaims.mayExist(pod)),
+                FeedFilter.of(Resources.NODES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUMES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUME_CLAIMS),
                 FeedFilter.of(Resources.VOLUME_ATTRIBUTES_CLASSES));
@@ -76,6 +79,10 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         boolean deleted = change.type() == Change.Type.DELETED;
         if (object.key().resource().equals(Resources.PODS)) {
             podChanged(object, deleted, queue);
+            return;
+        }
+        if (object.key().resource().equals(Resources.NODES)) {
+            notices.nodeChanged(object, deleted);
             return;
         }
         if (!object.key().resource().equals(Resources.VOLUME_ATTRIBUTES_CLASSES)) {
@@ -151,13 +158,17 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
             return ReconcileResult.nothing();
         }
         Duration rest = untilNodeKnows(tree, clock.instant());
-        return rest.isPositive()
-                ? CompletableFuture.completedFuture(ReconcileResult.again(rest))
-                : release(volume, ProtectedStrategy.VOLUME_FINALIZER, volumeWriter);
+        if (rest.isPositive()) {
+            return CompletableFuture.completedFuture(ReconcileResult.again(rest));
+        }
+        return notices.write(volume)
+                .thenCompose(told -> told.failed()
+                        ? CompletableFuture.completedFuture(told)
+                        : release(volume, ProtectedStrategy.VOLUME_FINALIZER, volumeWriter));
     }
 
     /**
-     * How long a deleted volume must stay so that its node sees its reclaim policy. Otherwise a node could delete the
+     * How long a deleted volume must stay so that its node sees its reclaim policy. Otherwise a node of an older version could delete the
      * content of a volume whose policy was changed to {@code Retain} immediately before.
      */
     static Duration untilNodeKnows(JsonNode volume, Instant now) {

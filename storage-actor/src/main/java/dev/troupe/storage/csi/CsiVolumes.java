@@ -74,6 +74,11 @@ public final class CsiVolumes {
         return paths;
     }
 
+    /** The name of this node. */
+    public String node() {
+        return node;
+    }
+
     /** Sets who writes {@link #inUse} to the Node. */
     public void reportWith(Runnable reporter) {
         access.reportWith(reporter);

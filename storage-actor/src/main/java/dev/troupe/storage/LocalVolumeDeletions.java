@@ -1,0 +1,98 @@
+package dev.troupe.storage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.protocol.volume.OrphanedVolume;
+import dev.troupe.protocol.volume.VolumeDeletion;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One round of decisions about the content of this node's volumes. Content is deleted only if the Node object has a
+ * {@link VolumeDeletion} for it. Other content without a PersistentVolume stays, and the Node object lists it.
+ */
+final class LocalVolumeDeletions {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalVolumeDeletions.class);
+
+    /** The annotations of an object have a limited size. */
+    private static final int MOST_LISTED = 500;
+
+    private final LocalVolumeStore store;
+    private final JsonNode node;
+    private final List<OrphanedVolume> listed;
+    private final List<OrphanedVolume> orphans = new ArrayList<>();
+    private final Set<String> finished;
+
+    /** @param node this node's Node object, as it was before any volume of this round was read */
+    LocalVolumeDeletions(LocalVolumeStore store, JsonNode node) {
+        this.store = store;
+        this.node = node;
+        this.listed = OrphanedVolume.of(node);
+        this.finished = new HashSet<>(VolumeDeletion.keys(node));
+    }
+
+    /** The volume has a PersistentVolume. That cancels a deletion, unless this is the one that is being deleted. */
+    void exists(String name, JsonNode volume, String policy) throws IOException {
+        boolean isDeleted = volume.path("metadata").has("deletionTimestamp");
+        if (!policy.equals(LocalVolumeStore.DELETE)) {
+            store.setPolicy(name, policy);
+        } else if (isDeleted) {
+            finished.remove(VolumeDeletion.key(name));
+        } else if (!Set.of("Released", "Failed").contains(Json.text(volume.path("status"), "phase"))) {
+            // A restore can bring back a released volume that somebody has saved since. Its policy is outdated.
+            store.setPolicy(name, policy);
+        }
+    }
+
+    /** The volume has no PersistentVolume. */
+    void isMissing(String name) throws IOException {
+        if (mayDelete(name)) {
+            if (store.isUsed(name)) {
+                finished.remove(VolumeDeletion.key(name));
+            } else {
+                store.delete(name);
+                LOG.info("deleted the content of volume {}", name);
+            }
+            return;
+        }
+        store.close(name);
+        if (!store.deleteIfEmpty(name) && orphans.size() < MOST_LISTED) {
+            OrphanedVolume orphan = new OrphanedVolume(name, store.content(name).toString());
+            orphans.add(orphan);
+            if (!listed.contains(orphan)) {
+                LOG.warn(
+                        "volume {} has no PersistentVolume; its content stays in {}. See troupe volume --help",
+                        name,
+                        orphan.path());
+            }
+        }
+    }
+
+    private boolean mayDelete(String name) throws IOException {
+        VolumeDeletion reason = VolumeDeletion.of(node, name).orElse(null);
+        return reason == VolumeDeletion.REQUESTED
+                || (reason == VolumeDeletion.RECLAIMED && store.policy(name).equals(LocalVolumeStore.DELETE));
+    }
+
+    /** The volume could not be read or deleted. What the Node object says about it stays for the next round. */
+    void postpone(String name) {
+        finished.remove(VolumeDeletion.key(name));
+        listed.stream().filter(orphan -> orphan.name().equals(name)).forEach(orphans::add);
+    }
+
+    /** The changes of the Node's annotations, as in a merge patch. */
+    ObjectNode annotations() {
+        ObjectNode annotations = Json.object();
+        finished.forEach(annotations::putNull);
+        if (!orphans.equals(listed)) {
+            annotations.put(OrphanedVolume.KEY, orphans.isEmpty() ? null : OrphanedVolume.text(orphans));
+        }
+        return annotations;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.troupe.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.volume.OrphanedVolume;
+import dev.troupe.protocol.volume.VolumeDeletion;
+import dev.troupe.storage.binder.PersistentVolumeBinder;
+import dev.troupe.storage.binder.VolumeProtection;
+import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.ManualClock;
+import dev.troupe.testkit.RecordedEvents;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When a node deletes the content of a local volume. A restore is a cluster with other objects, and the same files. */
+@SuppressWarnings("NullAway.Init") // JUnit sets the folder before each test
+class LocalVolumeDeletionsTest {
+    private static final ResourceKey VOLUME = ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, "pv");
+    private static final ResourceKey CLAIM = new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, "default", "data");
+
+    @TempDir
+    private Path folder;
+
+    private final ActorTestKit actors = ActorTestKit.create();
+    private final ManualClock clock = new ManualClock();
+    private InMemoryCluster cluster;
+    private NodeVolumes volumes;
+    private Path orders;
+
+    @BeforeEach
+    void writeToAVolume() throws IOException {
+        restoreToTheBeginning();
+        createVolume();
+        orders = Files.writeString(mount().resolve("orders"), "precious");
+        unmount();
+    }
+
+    @AfterEach
+    void stop() {
+        actors.shutdownTestKit();
+    }
+
+    private void restoreToTheBeginning() {
+        cluster = new InMemoryCluster(clock);
+        Volumes.createNode(cluster);
+        volumes = Volumes.of(
+                folder, new NoImageMounts(), new VolumeLookup(cluster, cluster, new RecordedEvents(), clock, Map::of));
+    }
+
+    private void createVolume() {
+        Volumes.createBound(cluster, "data", """
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pv",
+             "finalizers": ["kubernetes.io/pv-protection"],
+             "annotations": {"pv.kubernetes.io/provisioned-by": "local.troupe.dev"}},
+             "spec": {"persistentVolumeReclaimPolicy": "Delete", "capacity": {"storage": "1Mi"},
+              "csi": {"driver": "local.troupe.dev", "volumeHandle": "pv",
+               "volumeAttributes": {"local.troupe.dev/size-limit": "none", "local.troupe.dev/reclaim-policy": "Retain"}},
+              "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
+               {"key": "kubernetes.io/hostname", "operator": "In", "values": ["host-1"]}]}]}}}}""");
+    }
+
+    private Path mount() {
+        Pod pod = Json.as(Json.read("""
+            {"metadata": {"name": "web", "namespace": "default", "uid": "web"}, "spec": {"containers": [],
+             "volumes": [{"name": "files", "persistentVolumeClaim": {"claimName": "data"}}]}}"""), Pod.class);
+        return Objects.requireNonNull(
+                volumes.mount(pod).toCompletableFuture().join().get("files"));
+    }
+
+    private void unmount() {
+        volumes.unmount("web").toCompletableFuture().join();
+    }
+
+    private void retain() {
+        cluster.edit(VOLUME, tree -> ((ObjectNode) tree.path("spec")).put("persistentVolumeReclaimPolicy", "Retain"));
+    }
+
+    private void deleteClaimAndAwaitTheVolumesEnd() {
+        cluster.remove(CLAIM);
+        Controller.Context context = new Controller.Context(cluster, cluster, new RecordedEvents(), clock);
+        actors.spawn(PersistentVolumeBinder.create(context));
+        actors.spawn(VolumeProtection.create(context));
+        await().untilAsserted(() ->
+                assertThat(cluster.committed(Resources.PERSISTENT_VOLUMES)).isEmpty());
+    }
+
+    private void removeVolume() {
+        cluster.delete(VOLUME);
+        cluster.edit(VOLUME, tree -> Json.child(tree, "metadata").putArray("finalizers"));
+    }
+
+    private JsonNode node() {
+        return cluster.existing(Volumes.NODE).tree();
+    }
+
+    private void assertIsOrphaned() {
+        assertThat(orders).hasContent("precious");
+        assertThat(OrphanedVolume.of(node()))
+                .containsExactly(
+                        new OrphanedVolume("pv", folder.resolve("volumes/pv").toString()));
+    }
+
+    private void assertIsDeleted() {
+        assertThat(folder.resolve("volumes")).isEmptyDirectory();
+        assertThat(node().at("/metadata/annotations")).isEmpty();
+    }
+
+    @Test
+    void aNodeThatWasAwayDeletesTheContentOfADeletedClaim() {
+        deleteClaimAndAwaitTheVolumesEnd();
+        volumes.lookAfterVolumes();
+        assertIsDeleted();
+    }
+
+    @Test
+    void aNodeThatWasAwayKeepsWhatWasRetainedMeanwhile() {
+        retain();
+        cluster.delete(VOLUME);
+        deleteClaimAndAwaitTheVolumesEnd();
+        volumes.lookAfterVolumes();
+        assertIsOrphaned();
+    }
+
+    @Test
+    void aRestoreKeepsNewerContentAndItsUndoBringsItBack() {
+        restoreToTheBeginning();
+        volumes.lookAfterVolumes();
+        volumes.lookAfterVolumes();
+        assertIsOrphaned();
+
+        createVolume();
+        volumes.lookAfterVolumes();
+        assertThat(OrphanedVolume.of(node())).isEmpty();
+        assertThat(mount().resolve("orders")).hasContent("precious");
+    }
+
+    @Test
+    void aRestoreOfAReleasedVolumeKeepsContentThatWasSavedLater() {
+        retain();
+        volumes.lookAfterVolumes();
+
+        restoreToTheBeginning();
+        createVolume();
+        cluster.edit(VOLUME, tree -> Json.child(tree, "status").put("phase", "Released"));
+        volumes.lookAfterVolumes();
+        deleteClaimAndAwaitTheVolumesEnd();
+        volumes.lookAfterVolumes();
+
+        assertIsOrphaned();
+    }
+
+    @Test
+    void aNoticeWaitsForTheEndOfTheVolumeAndOfItsPod() {
+        mount();
+        cluster.delete(VOLUME);
+        Volumes.notify(cluster, "pv", VolumeDeletion.RECLAIMED);
+        volumes.lookAfterVolumes();
+        removeVolume();
+        volumes.lookAfterVolumes();
+        assertThat(orders).hasContent("precious");
+
+        unmount();
+        volumes.lookAfterVolumes();
+        assertIsDeleted();
+    }
+
+    @Test
+    void anAdministratorRemovesOnlyContentWithoutAVolume() {
+        retain();
+        Volumes.notify(cluster, "pv", VolumeDeletion.REQUESTED);
+        volumes.lookAfterVolumes();
+        removeVolume();
+        volumes.lookAfterVolumes();
+        assertIsOrphaned();
+
+        Volumes.notify(cluster, "pv", VolumeDeletion.REQUESTED);
+        volumes.lookAfterVolumes();
+        assertIsDeleted();
+    }
+}
