@@ -9,9 +9,9 @@ import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.PublicKeyHash;
+import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.join.NodeCredentials;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +126,7 @@ public final class Initialization {
     /** Writes all files. */
     public Made run(Instant now) throws IOException {
         NodeDirectories layout = options.machine().layout();
-        Files.createDirectories(layout.config());
+        DurableFiles.createDirectories(layout.config());
         Pki pki = Pki.open(
                 layout.pki(),
                 List.of(options.machine().address()),

@@ -1,6 +1,7 @@
 package dev.troupe.app.local;
 
 import dev.troupe.app.node.NodeFolders;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -146,7 +147,7 @@ public record ClusterDirectory(Path root) {
 
     void create(Path directory) {
         try {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create " + directory, e);
         }

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.cluster.ClusterFormation;
 import dev.troupe.persistence.database.EmbeddedSettings;
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class NodeFolders {
 
     /** Creates a folder that only root may enter, or makes it private. */
     public static void close(Path folder) throws IOException {
-        Files.createDirectories(folder);
+        DurableFiles.createDirectories(folder);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
 
