@@ -2,15 +2,18 @@ package dev.troupe.app.local;
 
 import dev.troupe.app.node.NodeFolders;
 import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 
 /** The folder of a local cluster's state, and the paths in it. */
 public record ClusterDirectory(Path root) {
@@ -142,6 +145,20 @@ public record ClusterDirectory(Path root) {
             NodeFolders.close(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot restrict the access to " + directory, e);
+        }
+    }
+
+    /** A root that is a link is not followed. */
+    void deleteAllButState() {
+        if (!Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(root)) {
+            for (Path file : files.filter(path -> !path.equals(state())).toList()) {
+                FileTrees.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + root, e);
         }
     }
 

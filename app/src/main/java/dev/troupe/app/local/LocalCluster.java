@@ -324,6 +324,8 @@ public final class LocalCluster {
             deleteTree(Path.of("/run/troupe", cluster.id()));
             deleteTree(ClusterDirectory.elsewhere(cluster.id()));
         });
+        // The state goes last, so that a second attempt still finds the cluster.
+        directory.deleteAllButState();
         deleteTree(directory.root());
     }
 

@@ -97,7 +97,10 @@ final class VolumeMetrics {
     private static boolean isLocalFolder(Path path) {
         try {
             List<MountPoint> mounts = MountPoint.all();
-            return !isRemote(path, mounts) && !isRemote(path.toRealPath(), mounts) && Files.isDirectory(path);
+            return !isRemote(path, mounts)
+                    && !isRemote(path, MountPoint.below(path))
+                    && !isRemote(path.toRealPath(), mounts)
+                    && Files.isDirectory(path);
         } catch (IOException e) {
             LOG.debug("cannot look at {}", path, e);
             return false;
