@@ -31,8 +31,10 @@ final class JoinClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
     private static final int CREATED = 201;
-    private static final int UNAVAILABLE = 503;
     private static final int UNAUTHORIZED = 401;
+
+    /** The answers of a cluster that starts or is busy. A repeated request gets the same subnet. */
+    private static final Set<Integer> LATER = Set.of(429, 503, 504);
 
     private final ServerAddress server;
     private final BootstrapToken token;
@@ -86,7 +88,7 @@ final class JoinClient {
     private Admitted askOnce(JoinRequest request) throws IOException, InterruptedException {
         PinnedCaTrustManager trust = new PinnedCaTrustManager(hashes);
         HttpResponse<String> response = send(request, trust);
-        if (response.statusCode() == UNAVAILABLE) {
+        if (LATER.contains(response.statusCode())) {
             throw new NotYet(refusal(response), null);
         }
         if (response.statusCode() != CREATED) {
