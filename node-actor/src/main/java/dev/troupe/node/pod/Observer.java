@@ -1,5 +1,6 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.api.Failures;
 import dev.troupe.node.plan.Labels;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.port.ContainerFilter;
@@ -20,12 +21,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Observes one pod in the runtime. Two listings show what exists; details are requested only for a new object or a
  * changed state, since they stay the same otherwise.
  */
 final class Observer {
+    private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
+
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
@@ -45,7 +50,14 @@ final class Observer {
     CompletionStage<ObservedPodState> observe(boolean killing) {
         CompletionStage<List<SandboxSummary>> sandboxList = runtime.listPodSandboxes(new SandboxFilter(labels));
         CompletionStage<List<ContainerSummary>> containerList = runtime.listContainers(new ContainerFilter("", labels));
-        return sandboxList.thenCombine(containerList, Listed::new).thenCompose(listed -> details(listed, killing));
+        return sandboxList
+                .thenCombine(containerList, Listed::new)
+                .thenCompose(listed -> details(listed, killing))
+                .whenComplete((seen, failure) -> {
+                    if (failure != null) {
+                        LOG.info("cannot observe pod {}: {}", labels.get(Labels.POD_UID), Failures.text(failure));
+                    }
+                });
     }
 
     private record Listed(List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {}
