@@ -40,6 +40,7 @@ image_programs='busybox busybox-static busybox'
 test_programs="$image_programs
 strace strace strace
 git git git
+dpkg-deb dpkg dpkg
 wrk wrk wrk
 npm npm nodejs-npm
 chromium chromium chromium
@@ -210,6 +211,7 @@ run_tests() {
   if [ "$(id -u)" != 0 ] && [ -n "${CI:-}" ]; then die "the tests need root: they create network namespaces and run containers"; fi
   require "$runtime_programs"
   require "$test_programs"
+  require "$package_programs"
   ensure_user
   case "${1:-}" in
     [A-Z]*)
@@ -222,7 +224,7 @@ run_tests() {
   lint_shell
   check_web_page
   maven -q -T 2 spotless:check
-  maven_tests -T 3 verify -DexcludedGroups=long "$@"
+  maven_tests -T 3 verify "$@"
 }
 
 run_classes() {
@@ -266,8 +268,9 @@ tell_usage() {
     test)
       cat <<'USAGE'
 Usage: ./troupe test [--unit] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
-Runs the checks and tests, or only some test classes. Needs root. CONTRIBUTING.md lists long tests that run only if named.
-  --unit   runs only the quick tests, which need no root, database or containers
+Runs the checks and tests, or only some test classes. Needs root.
+  --unit                  runs only the quick tests, which need no root, database or containers
+  -DexcludedGroups=long   leaves out the tests of random faults, upgrades and the package
 USAGE
       exit
       ;;

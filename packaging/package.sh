@@ -102,7 +102,7 @@ make_deb() {
   sed -e "s|@VERSION@|$version|; s|@ARCHITECTURE@|$architecture|; s|@MAINTAINER@|$maintainer|" \
     -e "s|@SIZE@|$(du -sk --apparent-size "$tree/usr" | cut -f 1)|" "$here/debian/control" >"$tree/DEBIAN/control"
   (cd "$tree" && find usr -type f -printf '%P\0' | sort -z | sed -z 's|^|usr/|' | xargs -0 md5sum >DEBIAN/md5sums)
-  dpkg-deb --root-owner-group -Zxz -z1 --build "$tree" "$dist/troupe_${version}_$architecture.deb" >/dev/null
+  dpkg-deb --root-owner-group -Z"${DPKG_DEB_COMPRESSOR_TYPE:-xz}" -z1 --build "$tree" "$dist/troupe_${version}_$architecture.deb" >/dev/null
 }
 
 make_rpm() {

@@ -109,7 +109,7 @@ class ITMachines {
         machine.run("systemctl", "enable", "--now", "troupe");
     }
 
-    private static void awaitNodes(Machine machine, String kubeconfig, String... nodes) {
+    static void awaitNodes(Machine machine, String kubeconfig, String... nodes) {
         await("all nodes are Ready")
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(500))
@@ -132,7 +132,7 @@ class ITMachines {
     }
 
     /** The main function, on each of the nodes: a running pod, its log, and a command in it. */
-    private static void runsPods(Machine machine, String kubeconfig, String... nodes) {
+    static void runsPods(Machine machine, String kubeconfig, String... nodes) {
         for (String node : nodes) {
             String pod = "on-" + node;
             String overrides = "{\"spec\":{\"nodeName\":\"" + node + "\"}}";
