@@ -40,7 +40,7 @@ class LinuxPodNetworkTest {
         assertThat(directory.resolve("proc/ip_forward")).hasContent("1");
         assertThat(directory.resolve("net.d"))
                 .isDirectoryContaining(file -> file.endsWith("10-troupe.conflist"))
-                .isDirectoryNotContaining(file -> file.toString().endsWith(".new"));
+                .isDirectoryNotContaining(file -> file.toString().endsWith(".partial"));
         assertThat(directory.resolve("net.d/10-troupe.conflist")).hasContent(network.conflist());
     }
 
