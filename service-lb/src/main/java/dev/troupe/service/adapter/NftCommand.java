@@ -1,28 +1,30 @@
 package dev.troupe.service.adapter;
 
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.protocol.network.Nftables;
 import dev.troupe.service.port.PacketFilter;
 import java.io.IOException;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs scripts with the nft command, which applies each as one transaction. */
+/** Runs scripts with the nft command. Of a table that a script replaces, only what differs is changed. */
 public final class NftCommand implements PacketFilter {
-    private final List<String> command;
+    private static final Logger LOG = LoggerFactory.getLogger(NftCommand.class);
+
+    private final Nftables nftables;
 
     /** The nft of this host, in this process's network namespace. */
     public NftCommand() {
-        this(List.of("nft", "-f", "-"));
+        this(List.of());
     }
 
-    /**
-     * @param command reads a script from its standard input
-     */
-    NftCommand(List<String> command) {
-        this.command = List.copyOf(command);
+    /** @param prefix a command that runs another one elsewhere, as {@code ip netns exec NAME} */
+    NftCommand(List<String> prefix) {
+        this.nftables = new Nftables(prefix, LOG::warn);
     }
 
     @Override
     public void apply(String script) throws IOException {
-        Subprocess.output(command, script);
+        nftables.apply(script);
     }
 }

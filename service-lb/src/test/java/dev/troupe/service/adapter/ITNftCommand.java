@@ -47,7 +47,7 @@ class ITNftCommand {
         HostProgram.run("ip", "netns", "exec", node, "sysctl", "-qw", "net.ipv4.ip_forward=1");
         packets = new NftablesProxier(
                 new MasqueradeConfig(IpNetwork.parse("10.99.1.0/24"), List.of(IpNetwork.parse("10.99.0.0/16"))),
-                new NftCommand(List.of("ip", "netns", "exec", node, "nft", "-f", "-")),
+                new NftCommand(List.of("ip", "netns", "exec", node)),
                 new ConntrackCommand(List.of("ip", "netns", "exec", node, "conntrack")),
                 () -> HostProgram.run(
                         "ip", "netns", "exec", node, "sysctl", "-qw", "net.ipv4.conf.pods0.route_localnet=1"));
@@ -137,7 +137,7 @@ class ITNftCommand {
         packets.replaceAll(List.of()).toCompletableFuture().join();
         assertThat(HostProgram.run("ip", "netns", "exec", node, "nft", "list", "ruleset"))
                 .containsOnlyOnce("hook postrouting");
-        NftCommand nft = new NftCommand(List.of("ip", "netns", "exec", node, "nft", "-f", "-"));
+        NftCommand nft = new NftCommand(List.of("ip", "netns", "exec", node));
         nft.apply(NftablesScript.remove());
         nft.apply(NftablesScript.remove());
         assertThat(HostProgram.run("ip", "netns", "exec", node, "nft", "list", "ruleset"))
@@ -146,7 +146,7 @@ class ITNftCommand {
 
     @Test
     void aBadScriptChangesNothing() {
-        NftCommand nft = new NftCommand(List.of("ip", "netns", "exec", node, "nft", "-f", "-"));
+        NftCommand nft = new NftCommand(List.of("ip", "netns", "exec", node));
 
         assertThatThrownBy(() -> nft.apply("delete table ip troupe\nnonsense\n"))
                 .isInstanceOf(IOException.class)

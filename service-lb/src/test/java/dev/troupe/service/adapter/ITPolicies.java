@@ -70,7 +70,7 @@ class ITPolicies {
             this.namespace = namespace;
             this.underlay = underlay;
             this.subnet = subnet;
-            this.rules = new NftCommand(List.of("ip", "netns", "exec", namespace, "nft", "-f", "-"));
+            this.rules = new NftCommand(List.of("ip", "netns", "exec", namespace));
         }
 
         void sync() throws IOException {

@@ -158,7 +158,7 @@ class ITServices {
                         List.of(IpNetwork.parse("10.89.0.0/16")),
                         IpNetwork.parse("10.96.0.0/12"),
                         bridgeShown),
-                new NftCommand(List.of("ip", "netns", "exec", node, "nft", "-f", "-")),
+                new NftCommand(List.of("ip", "netns", "exec", node)),
                 new ConntrackCommand(List.of("ip", "netns", "exec", node, "conntrack")),
                 () -> {});
         packets.replaceAll(List.of()).toCompletableFuture().join();

@@ -2,7 +2,9 @@ package dev.troupe.vxlan.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.network.Nftables;
 import dev.troupe.protocol.process.Subprocess;
 import dev.troupe.vxlan.plan.DeviceState;
 import dev.troupe.vxlan.plan.ForwardingTable;
@@ -20,9 +22,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The kernel's VXLAN device, managed by the commands {@code ip} and {@code bridge}, each with one batch of changes. */
 public final class LinuxOverlay implements OverlayKernel {
+    private static final Logger LOG = LoggerFactory.getLogger(LinuxOverlay.class);
     private static final String NO_DEVICE = "does not exist";
     private static final String EXISTS = "exists";
 
@@ -55,10 +60,10 @@ public final class LinuxOverlay implements OverlayKernel {
     }
 
     private void nft(String script) throws IOException {
-        Subprocess.Result output = run(script, "nft", "-f", "-");
-        if (output.exitCode() != 0) {
-            throw new IOException(
-                    "cannot set which nodes may send frames: " + output.errors().strip());
+        try {
+            new Nftables(prefix, LOG::warn).apply(script);
+        } catch (IOException e) {
+            throw new IOException("cannot set which nodes may send frames: " + Failures.text(e), e);
         }
     }
 
