@@ -2,6 +2,7 @@ package dev.troupe.service;
 
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.protocol.network.Nftables;
 import dev.troupe.service.plan.HostPortMap;
 import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.plan.NftablesScript;
@@ -13,7 +14,6 @@ import dev.troupe.service.port.PacketFilter;
 import dev.troupe.service.port.RouteLocalnetPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,31 +64,19 @@ public final class NftablesProxier implements HostPorts {
     }
 
     /**
-     * Keeps the rules of an earlier run, if there are any, until the host ports and Services are known. Otherwise new
-     * connections would fail during a restart of the node.
-     *
-     * @param longest after this time, the table contains what is known then
+     * Keeps the rules of an earlier run, if there are any, until the host ports and Services are known, however long
+     * that takes. Otherwise Services would fail on a node that restarts while no control node answers.
      */
-    public void keepEarlierRules(Duration longest) {
+    public synchronized void keepEarlierRules() {
         try {
             ruleset.apply(NftablesScript.PROBE);
-        } catch (IOException none) {
-            return;
-        }
-        synchronized (this) {
-            missing.addAll(EnumSet.allOf(Part.class));
-        }
-        CompletableFuture.delayedExecutor(longest.toMillis(), TimeUnit.MILLISECONDS, executor)
-                .execute(this::endWaiting);
-    }
-
-    private synchronized void endWaiting() {
-        missing.clear();
-        try {
-            apply("");
         } catch (IOException e) {
-            LOG.warn("the packet rules of an earlier run stay until the next change: {}", Failures.text(e));
+            if (Nftables.isMissing(e)) {
+                return;
+            }
+            LOG.warn("cannot tell whether there are packet rules of an earlier run: {}", Failures.text(e));
         }
+        missing.addAll(EnumSet.allOf(Part.class));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
+import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.service.plan.ServicePort;
 import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.plan.ServiceTable;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,6 +46,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private final Set<String> told;
 
     private Set<String> underWay = Set.of();
+    private Set<PeerMachine> unreachable = Set.of();
     private boolean complete;
     private boolean busy;
     private boolean again;
@@ -55,6 +58,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private record Changed(Change change) implements Command {}
 
     private record Complete() implements Command {}
+
+    private record Unreachable(Set<PeerMachine> machines) implements Command {}
 
     private record Apply() implements Command {}
 
@@ -69,6 +74,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      * @param health receives each change
      * @param rotation receives the pods that are in the table
      * @param omissions receives Services that no rule can express
+     * @param reachability tells which machines' endpoints to avoid
      * @param blocking runs tasks that block briefly
      */
     public record Parts(
@@ -78,6 +84,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
             ServiceHealthServer health,
             EndpointDrainTracker rotation,
             Omissions omissions,
+            Reachability reachability,
             ChangeFeed feed,
             Executor blocking) {}
 
@@ -96,6 +103,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         this.parts = parts;
         this.timers = timers;
         this.told = told;
+        ActorRef<Command> self = context.getSelf();
+        parts.reachability().follow(ServiceProxy.class, machines -> self.tell(new Unreachable(machines)));
         follow(parts.feed(), List.of(Resources.SERVICES, Resources.ENDPOINT_SLICES), Changed::new, new Complete());
     }
 
@@ -107,6 +116,11 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 complete = true;
                 // Services that were deleted before this start must be removed too.
                 marked.addAll(told);
+                apply();
+            }
+            case Unreachable(Set<PeerMachine> machines) -> {
+                unreachable = machines;
+                marked.addAll(slices.keySet());
                 apply();
             }
             case Apply apply -> apply();
@@ -188,7 +202,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                     service,
                     new Seen(
                             services.get(service),
-                            List.copyOf(slices.getOrDefault(service, Map.of()).values())));
+                            List.copyOf(slices.getOrDefault(service, Map.of()).values()),
+                            unreachable));
         }
         underWay = Set.copyOf(marked);
         marked.clear();
@@ -207,7 +222,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      *
      * @param service null if it was deleted
      */
-    private record Seen(@Nullable JsonNode service, List<JsonNode> slices) {}
+    private record Seen(@Nullable JsonNode service, List<JsonNode> slices, Set<PeerMachine> unreachable) {}
 
     private void rotate(Map<String, Seen> seen) {
         seen.forEach((name, now) -> {
@@ -243,13 +258,14 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 tables.put(name, ServiceTable.EMPTY);
             }
         });
+        parts.dns().complete();
         return tables;
     }
 
     private List<ServicePort> ports(String name, Seen now) {
         JsonNode service = now.service();
         parts.dns().update(name, service, now.slices());
-        return service == null ? List.of() : ServicePort.of(service, now.slices(), parts.node());
+        return service == null ? List.of() : ServicePort.of(service, now.slices(), parts.node(), now.unreachable());
     }
 
     private boolean tellHealth(String name, Seen now, List<ServicePort> ports) {

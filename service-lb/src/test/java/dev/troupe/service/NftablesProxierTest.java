@@ -2,7 +2,6 @@ package dev.troupe.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
@@ -10,7 +9,6 @@ import dev.troupe.protocol.network.HostPorts.HostPort;
 import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.plan.NftablesScript;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class NftablesProxierTest {
     private final List<String> scripts = new CopyOnWriteArrayList<>();
     private final AtomicInteger opened = new AtomicInteger();
-    private boolean refuses;
+    private String refusal = "";
     private final NftablesProxier packets = new NftablesProxier(
             new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()),
             script -> {
-                if (refuses) {
-                    throw new IOException("nft refused the rules");
+                if (!refusal.isEmpty()) {
+                    throw new IOException(refusal);
                 }
                 scripts.add(script);
             },
@@ -56,10 +54,10 @@ class NftablesProxierTest {
     @Test
     void afterAFailureTheWholeTableIsMadeAnew() throws Exception {
         packets.replaceAll(List.of()).toCompletableFuture().join();
-        refuses = true;
+        refusal = "nft refused the rules";
         assertThatThrownBy(() -> publish("a", 8080)).hasMessageContaining("nft refused the rules");
 
-        refuses = false;
+        refusal = "";
         publish("b", 9090);
 
         assertThat(scripts.getLast()).contains("hook postrouting", "tcp . 8080 ", "tcp . 9090 ");
@@ -91,7 +89,7 @@ class NftablesProxierTest {
     /** A restart of the node must not interrupt Services. */
     @Test
     void theRulesOfAnEarlierRunStayUntilAllIsKnown() {
-        packets.keepEarlierRules(Duration.ofHours(1));
+        packets.keepEarlierRules();
         assertThat(scripts).containsExactly(NftablesScript.PROBE);
         packets.replaceAll(List.of()).toCompletableFuture().join();
         publishAt("127.0.0.1", 8080);
@@ -105,17 +103,23 @@ class NftablesProxierTest {
     }
 
     @Test
-    void afterSomeTimeTheRulesAreReplacedByWhatIsKnown() {
-        packets.keepEarlierRules(Duration.ZERO);
-        await().until(() -> scripts.size() == 2);
-        assertThat(scripts.getLast()).contains("hook postrouting");
+    void rulesThatCannotBeReadMayExist() {
+        refusal = "(killed, because it did not end within 60 s)";
+        packets.keepEarlierRules();
+        refusal = "";
+        packets.replaceAll(List.of()).toCompletableFuture().join();
+        assertThat(scripts).isEmpty();
+
+        packets.balance(Map.of()).toCompletableFuture().join();
+
+        assertThat(scripts).singleElement().asString().contains("hook postrouting");
     }
 
     @Test
     void withoutAnEarlierRunNothingWaits() {
-        refuses = true;
-        packets.keepEarlierRules(Duration.ofHours(1));
-        refuses = false;
+        refusal = "Error: No such file or directory";
+        packets.keepEarlierRules();
+        refusal = "";
         packets.replaceAll(List.of()).toCompletableFuture().join();
         assertThat(scripts).singleElement().asString().contains("hook postrouting");
     }

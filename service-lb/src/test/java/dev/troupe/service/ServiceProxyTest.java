@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.plan.MasqueradeConfig;
+import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
@@ -21,6 +24,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,6 +43,9 @@ class ServiceProxyTest {
     private final ServiceHealthServer health = new ServiceHealthServer("127.0.0.1", new TakenPorts());
     private final RecordedEvents events = new RecordedEvents();
     private final AtomicInteger failures = new AtomicInteger();
+    private final Set<String> poweredOff = ConcurrentHashMap.newKeySet();
+    private final Reachability reachability =
+            new Reachability(() -> false, cluster::catchUp, machine -> !poweredOff.contains(machine.node()));
     private volatile boolean fails;
     private ActorSystem<ServiceProxy.Command> proxy;
 
@@ -53,6 +61,7 @@ class ServiceProxyTest {
                         health,
                         new EndpointDrainTracker(),
                         new Omissions("here", cluster, events),
+                        reachability,
                         cluster,
                         this::execute)),
                 "proxy");
@@ -106,6 +115,27 @@ class ServiceProxyTest {
         await().atMost(TIMEOUT).until(() -> applied("10.96.0.8"));
         assertThat(scripts.stream().filter(script -> script.contains("delete element") && script.contains("10.96.0.7")))
                 .hasSize(1);
+    }
+
+    @Test
+    void endpointsOnAnUnreachableMachineLeaveAndReturn() {
+        create("web", "{\"clusterIP\": \"10.96.0.7\", \"ports\": [{\"port\": 80, \"protocol\": \"TCP\"}]}");
+        cluster.edit(
+                new ResourceKey(Resources.ENDPOINT_SLICES, "default", "web"),
+                slice -> slice.withArray("endpoints")
+                        .add(Json.read("{\"addresses\": [\"10.244.3.7\"], \"nodeName\": \"far\"}")));
+        await().atMost(TIMEOUT).until(() -> applied("10.244.3.7"));
+        reachability.use(List.of(new PeerMachine("far", IpAddress.parse("192.0.2.3"), IpAddress.parse("10.244.3.0"))));
+
+        poweredOff.add("far");
+        reachability.check();
+        await().atMost(TIMEOUT)
+                .until(() -> scripts.getLast()
+                        .contains("delete element ip troupe service_backends_tcp { 10.96.0.7 . 80 . 1 }"));
+
+        poweredOff.clear();
+        reachability.check();
+        await().atMost(TIMEOUT).until(() -> scripts.getLast().contains("10.96.0.7 . 80 . 1 : 10.244.3.7"));
     }
 
     /** An earlier release may have stored such an object. */

@@ -9,6 +9,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.vxlan.plan.ForwardingTable;
 import dev.troupe.vxlan.plan.OverlayPlan;
+import dev.troupe.vxlan.plan.Peer;
 import dev.troupe.vxlan.plan.PeerClaim;
 import dev.troupe.vxlan.plan.Peers;
 import dev.troupe.vxlan.plan.Vtep;
@@ -72,6 +73,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
      * @param services the range of cluster IPs in CIDR notation: the node's own packets to it need a route, and so a
      *     source address, before they are translated
      * @param news receives a task to run after each change of the device, whoever made it
+     * @param peers receives the other nodes when all are known, and after each change
      * @param blocking runs tasks that block briefly
      */
     public record Parts(
@@ -81,6 +83,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
             String services,
             OverlayKernel kernel,
             Consumer<Runnable> news,
+            Consumer<List<Peer>> peers,
             ChangeFeed feed,
             Executor blocking) {}
 
@@ -110,6 +113,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
             case Complete all -> {
                 complete = true;
                 peers = peers();
+                parts.peers().accept(peers.peers());
                 look();
             }
             case KernelChanged changed -> {
@@ -134,6 +138,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         Peers before = peers;
         peers = peers();
         if (!peers.equals(before)) {
+            parts.peers().accept(peers.peers());
             look();
         }
     }

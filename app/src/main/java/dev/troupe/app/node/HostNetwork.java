@@ -7,6 +7,7 @@ import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.LinkAnnouncer;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.adapter.OtherFirewalls;
+import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.FirewallExceptions;
 import dev.troupe.service.plan.NftablesScript;
 import dev.troupe.service.policy.plan.PolicyTable;
@@ -40,10 +41,12 @@ public final class HostNetwork {
         ContainerdSettings containerd =
                 ContainerdSettings.ofThisHost(node.data().resolve("containerd"));
         new LinuxPodNetwork(network, containerd.cniConfig()).remove();
-        OtherFirewalls.close(FirewallExceptions.ofPods(network.bridge(), config.getString("troupe.joining.pod-cidr")));
-        new NftCommand().apply(NftablesScript.remove() + PolicyTable.remove());
+        String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();
+        OtherFirewalls.close(
+                FirewallExceptions.ofPods(network.bridge(), config.getString("troupe.joining.pod-cidr"), dnsAddress));
+        new NftCommand().apply(NftablesScript.remove() + PolicyTable.remove() + DnsFailoverScript.remove());
         LabelledAddresses.clear();
-        LinkAnnouncer.withdraw(ServiceNetworkConfig.from(config).dnsAddress());
+        LinkAnnouncer.withdraw(dnsAddress);
         String shared = config.getString("troupe.cluster.shared-address");
         if (!shared.isEmpty()) {
             LinkAnnouncer.withdraw(shared);

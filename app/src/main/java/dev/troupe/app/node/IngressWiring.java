@@ -4,6 +4,7 @@ import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.ingress.IngressProxy;
 import dev.troupe.service.ingress.IngressSettings;
@@ -25,7 +26,8 @@ final class IngressWiring {
             IngressSettings settings,
             ChangeFeed feed,
             EventRecorder events,
-            TakenPorts taken) {
+            TakenPorts taken,
+            Reachability reachability) {
         if (!settings.enabled()) {
             return;
         }
@@ -40,7 +42,8 @@ final class IngressWiring {
                 byDefault.keyPem(),
                 feed,
                 events,
-                taken);
+                taken,
+                reachability);
         system.systemActorOf(IngressProxy.create(parts), "ingress", Props.empty());
     }
 }

@@ -31,6 +31,8 @@ import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.service.Omissions;
+import dev.troupe.service.Reachability;
+import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.ingress.IngressSettings;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
@@ -147,11 +149,12 @@ final class NodeRuntime {
             NodeLease lease,
             InstantSource clock) {
         network.ifPresent(pods -> {
-            pods.startOverlay(system, feed, blocking);
             Omissions omissions = new Omissions(node.name(), feed, events);
-            pods.startServices(system, settings, feed, omissions, blocking);
+            Reachability reachability =
+                    new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
+            pods.startServices(system, settings, reachability, feed, omissions, blocking);
             pods.startPolicies(system, feed, omissions, blocking);
-            IngressWiring.start(system, node, ingress, feed, events, pods.taken());
+            IngressWiring.start(system, node, ingress, feed, events, pods.taken(), reachability);
             PortCondition.keep(system, node.name(), pods.taken(), objects, feed, clock);
         });
         EndpointDrain rotation =

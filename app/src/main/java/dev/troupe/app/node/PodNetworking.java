@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.app.join.MachineNetwork;
 import dev.troupe.node.NodeAgentSettings;
@@ -12,6 +13,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.service.EndpointDrainTracker;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.Omissions;
+import dev.troupe.service.Reachability;
 import dev.troupe.service.ServiceProxy;
 import dev.troupe.service.adapter.BridgeNetfilter;
 import dev.troupe.service.adapter.BridgedRuleset;
@@ -27,6 +29,7 @@ import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.loadbalancer.LoadBalancerAnnouncer;
+import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.FirewallExceptions;
 import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.policy.NetworkPolicyAgent;
@@ -83,9 +86,6 @@ record PodNetworking(
 
     private static final int DNS_PORT = 53;
 
-    /** How long the packet rules of an earlier run may stay while this one loads the objects. */
-    private static final Duration LONGEST_START = Duration.ofSeconds(30);
-
     private static final Duration LEAVING = Duration.ofSeconds(1);
     private static final String HEARTBEAT = "the load balancer heartbeat";
     private static final Logger LOG = LoggerFactory.getLogger(PodNetworking.class);
@@ -121,7 +121,7 @@ record PodNetworking(
                 new MasqueradeConfig(own, List.of(all), IpNetwork.parse(services), showsBridgedPackets(own));
         NftablesProxier packets = new NftablesProxier(
                 policy, packetRules(policy), new ConntrackCommand(), new RouteLocalnet(network.bridge()));
-        packets.keepEarlierRules(LONGEST_START);
+        packets.keepEarlierRules();
         return new PodNetworking(
                 node.name(),
                 chosen,
@@ -171,7 +171,7 @@ record PodNetworking(
     }
 
     /** Starts to maintain the kernel's routes to the pods of all nodes in the feed. */
-    void startOverlay(ActorSystem<?> system, ChangeFeed feed, Executor blocking) {
+    private void startOverlay(ActorSystem<?> system, OtherMachines others, ChangeFeed feed, Executor blocking) {
         Overlay.Parts parts = new Overlay.Parts(
                 node,
                 vtep,
@@ -179,18 +179,24 @@ record PodNetworking(
                 services,
                 VtepFactory.of(vtep),
                 listener -> listen(vtep.device(), listener),
+                others,
                 feed,
                 blocking);
         system.systemActorOf(Overlay.create(parts), "overlay", Props.empty());
     }
 
     /**
-     * Starts to forward packets for the Services in the feed to their pods, and to serve their DNS names.
+     * Starts the overlay, forwards packets for the Services in the feed to their pods, and serves their DNS names.
      *
      * @param agent its settings contain the cluster domain and the other DNS servers
      */
     void startServices(
-            ActorSystem<?> system, NodeAgentSettings agent, ChangeFeed feed, Omissions omissions, Executor blocking) {
+            ActorSystem<?> system,
+            NodeAgentSettings agent,
+            Reachability reachability,
+            ChangeFeed feed,
+            Omissions omissions,
+            Executor blocking) {
         ClusterDns dns = new ClusterDns(agent.clusterDomain());
         try {
             LoopbackAddress.ensure(dnsAddress);
@@ -199,11 +205,14 @@ record PodNetworking(
         }
         boolean loopback = system.settings().config().getBoolean("troupe.services.loopback-dns");
         dns.serve(InetAddress.ofLiteral(dnsAddress), DNS_PORT, agent.resolvConf(), loopback, taken);
+        DnsFailoverScript failover = new DnsFailoverScript(
+                IpAddress.parseV4(dnsAddress), vtep.device(), vtep.subnet().base());
+        startOverlay(system, OtherMachines.start(system, failover, dns, reachability, blocking), feed, blocking);
         ServiceHealthServer health = new ServiceHealthServer(vtep.underlayAddress(), taken);
         ServiceProxy.Parts parts =
-                new ServiceProxy.Parts(node, packets, dns, health, rotation, omissions, feed, blocking);
+                new ServiceProxy.Parts(node, packets, dns, health, rotation, omissions, reachability, feed, blocking);
         system.systemActorOf(ServiceProxy.create(parts), "service-proxy", Props.empty());
-        PodPassage.keepOpen(system, FirewallExceptions.ofPods(bridge, pods.toString()), blocking);
+        PodPassage.keepOpen(system, FirewallExceptions.ofPods(bridge, pods.toString(), dnsAddress), blocking);
         startAnnouncer(system, feed, blocking);
     }
 

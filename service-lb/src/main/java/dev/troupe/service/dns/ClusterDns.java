@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.service.adapter.TakenPorts;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster's DNS on this node: it resolves the names of Services and their endpoints, and forwards all others. */
 public final class ClusterDns {
     private final ClusterNames names;
+    private volatile @Nullable DnsServer server;
 
     /** @param domain as {@code cluster.local} */
     public ClusterDns(String domain) {
@@ -27,6 +29,17 @@ public final class ClusterDns {
         names.update(name, service == null ? ServiceNames.NONE : ServiceNames.of(names.domain(), service, slices));
     }
 
+    /** All Services have been set. Until then, queries for the cluster's names wait briefly and then fail. */
+    public void complete() {
+        names.complete();
+    }
+
+    /** Whether it has its port and all names. */
+    public boolean isServing() {
+        DnsServer started = server;
+        return started != null && started.isReceiving() && names.isComplete(Duration.ZERO);
+    }
+
     /**
      * Serves on an address of this machine, by UDP and TCP; if another program uses the port, as soon as it is free.
      *
@@ -38,6 +51,8 @@ public final class ClusterDns {
     public DnsServer serve(InetAddress address, int port, Path resolvConf, boolean ofTheMachine, TakenPorts taken) {
         OtherServers others = new OtherServers(resolvConf, address.getHostAddress(), ofTheMachine, System::nanoTime);
         others.get();
-        return DnsServer.start(address, port, names, new DnsForwarder(others, System::nanoTime), taken);
+        DnsServer started = DnsServer.start(address, port, names, new DnsForwarder(others, System::nanoTime), taken);
+        server = started;
+        return started;
     }
 }

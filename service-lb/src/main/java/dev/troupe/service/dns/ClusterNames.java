@@ -1,6 +1,7 @@
 package dev.troupe.service.dns;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -32,6 +35,8 @@ final class ClusterNames {
 
     /** For how many Services a name exists. */
     private final Map<String, Integer> branches = new ConcurrentHashMap<>();
+
+    private final CountDownLatch complete = new CountDownLatch(1);
 
     /** @param domain as {@code cluster.local} */
     ClusterNames(String domain) {
@@ -67,6 +72,21 @@ final class ClusterNames {
         if (before != null) {
             before.branches()
                     .forEach(branch -> branches.computeIfPresent(branch, (b, count) -> count == 1 ? null : count - 1));
+        }
+    }
+
+    /** All Services have been set. Before that, a name that is missing here may exist. */
+    void complete() {
+        complete.countDown();
+    }
+
+    /** Whether all Services have been set; waits for it at most this long. */
+    boolean isComplete(Duration wait) {
+        try {
+            return complete.await(wait.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Queue;
@@ -41,6 +42,9 @@ public final class DnsServer implements AutoCloseable {
     private static final int AT_ONCE = 1024;
     private static final int CONNECTIONS = 128;
 
+    /** Less than a resolver waits for an answer. */
+    private static final Duration WAIT_FOR_NAMES = Duration.ofSeconds(2);
+
     private static final String PART = "DNS";
 
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
@@ -51,6 +55,7 @@ public final class DnsServer implements AutoCloseable {
     private final Semaphore room = new Semaphore(AT_ONCE);
     private final Semaphore lines = new Semaphore(CONNECTIONS);
     private volatile int port;
+    private volatile boolean receiving;
 
     private DnsServer(ClusterNames names, DnsForwarder forwarder, TakenPorts taken) {
         this.names = names;
@@ -88,6 +93,7 @@ public final class DnsServer implements AutoCloseable {
             datagrams.setReuseAddress(true);
             bind(datagrams, () -> datagrams.bind(address));
             Thread.ofPlatform().daemon().name("dns-udp").start(() -> receive(datagrams));
+            receiving = true;
         });
     }
 
@@ -119,6 +125,11 @@ public final class DnsServer implements AutoCloseable {
 
     int port() {
         return port;
+    }
+
+    /** Whether it has its UDP port. */
+    boolean isReceiving() {
+        return receiving;
     }
 
     private void receive(DatagramSocket datagrams) {
@@ -226,9 +237,14 @@ public final class DnsServer implements AutoCloseable {
     }
 
     private Message answer(Message query, ClusterNames known) {
+        boolean complete = known.isComplete(Duration.ZERO);
         Optional<Message> ours = DnsAnswers.of(query, known);
         if (ours.isEmpty()) {
             return forwarder.ask(query);
+        }
+        if (!complete) {
+            // Clients would cache the answer that a name does not exist.
+            return known.isComplete(WAIT_FOR_NAMES) ? answer(query, known) : DnsAnswers.plain(query, Rcode.SERVFAIL);
         }
         Message answer = ours.get();
         DnsAnswers.open(answer, known)
@@ -241,6 +257,7 @@ public final class DnsServer implements AutoCloseable {
 
     @Override
     public void close() {
+        receiving = false;
         for (Closeable socket : sockets) {
             try {
                 socket.close();

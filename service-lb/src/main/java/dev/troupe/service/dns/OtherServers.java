@@ -22,6 +22,11 @@ final class OtherServers implements Supplier<List<Resolver>> {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final long LOOK_NANOS = Duration.ofSeconds(5).toNanos();
 
+    static {
+        // dnsjava's hook would end forwarding at SIGTERM, while this server is still asked.
+        System.setProperty("dnsjava.nio.register_shutdown_hook", "false");
+    }
+
     private final Path resolvConf;
     private final String own;
     private final boolean ofTheMachine;

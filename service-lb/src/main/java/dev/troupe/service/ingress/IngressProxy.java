@@ -13,6 +13,7 @@ import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.network.ServiceEndpoints;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
+import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.ingress.adapter.CertificateStore;
 import dev.troupe.service.ingress.adapter.IngressServer;
@@ -20,6 +21,7 @@ import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.HostNetworkPorts;
 import dev.troupe.service.ingress.plan.IngressRoutes;
 import dev.troupe.service.ingress.plan.RoutingTable;
+import dev.troupe.service.plan.PeerMachine;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -62,12 +65,15 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
     private final Set<String> served = new HashSet<>();
 
     private final HostNetworkPorts nodePods = new HostNetworkPorts();
+    private Set<PeerMachine> unreachable = Set.of();
     private @Nullable IngressServer server;
 
     /** Messages of this actor. */
     public sealed interface Command {}
 
     private record Changed(Change change) implements Command {}
+
+    private record Unreachable(Set<PeerMachine> machines) implements Command {}
 
     private record Renew() implements Command {}
 
@@ -80,6 +86,7 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
      * @param keyPem its key
      * @param events for Ingresses whose Secrets cannot be used
      * @param taken receives ports that others use
+     * @param reachability tells which machines' endpoints to avoid
      */
     public record Parts(
             IngressSettings settings,
@@ -89,7 +96,8 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
             String keyPem,
             ChangeFeed feed,
             EventRecorder events,
-            TakenPorts taken) {}
+            TakenPorts taken,
+            Reachability reachability) {}
 
     /** Creates an actor that restarts with a back-off after a failure. */
     public static Behavior<Command> create(Parts parts) {
@@ -102,6 +110,8 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        ActorRef<Command> self = context.getSelf();
+        parts.reachability().follow(IngressProxy.class, machines -> self.tell(new Unreachable(machines)));
         // Ingresses and their classes determine which others matter; each of these is read when it is needed.
         followWith(
                 parts.feed(),
@@ -128,6 +138,10 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
     protected void on(Command command) {
         switch (command) {
             case Changed changed -> changed(changed.change());
+            case Unreachable(Set<PeerMachine> machines) -> {
+                unreachable = machines;
+                slices.keySet().forEach(this::serviceChanged);
+            }
             case Renew renew -> {
                 if (server != null) {
                     server.renewCertificates();
@@ -283,7 +297,8 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
         backends.put(
                 name(key),
                 service.tree(),
-                own.values().stream().map(StoredObject::tree).toList());
+                own.values().stream().map(StoredObject::tree).toList(),
+                unreachable);
     }
 
     private void secretChanged(ResourceKey key) {

@@ -40,17 +40,23 @@ public record FirewallExceptions(List<Rule> rules, String trusted, String mark) 
     }
 
     /**
-     * Packets from and to pods, and requests of this node's pods to the node, which serves the cluster's DNS.
+     * Packets from and to pods, and requests to the node, which serves the cluster's DNS to its own pods and to those
+     * of a node whose JVM is away.
      *
      * @param bridge the device that connects this node's pods
      * @param pods the range of all nodes' pods, in CIDR notation
+     * @param dnsAddress at which the node serves DNS
      */
-    public static FirewallExceptions ofPods(String bridge, String pods) {
+    public static FirewallExceptions ofPods(String bridge, String pods, String dnsAddress) {
         return new FirewallExceptions(
                 List.of(
                         new Rule(FORWARD, "-s " + pods, "ip saddr " + pods),
                         new Rule(FORWARD, "-d " + pods, "ip daddr " + pods),
-                        new Rule("INPUT", "-i " + bridge, "iifname \"" + bridge + "\"")),
+                        new Rule("INPUT", "-i " + bridge, "iifname \"" + bridge + "\""),
+                        new Rule(
+                                "INPUT",
+                                "-s " + pods + " -d " + dnsAddress,
+                                "ip saddr " + pods + " ip daddr " + dnsAddress)),
                 "source=" + pods,
                 pods);
     }

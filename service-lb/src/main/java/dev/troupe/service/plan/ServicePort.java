@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -110,18 +111,23 @@ public record ServicePort(
      * @param service the Service object
      * @param slices its EndpointSlices
      * @param node the node's name
+     * @param unreachable machines whose endpoints are left out, unless a port has no others
      */
-    public static List<ServicePort> of(JsonNode service, Collection<? extends JsonNode> slices, String node) {
+    public static List<ServicePort> of(
+            JsonNode service, Collection<? extends JsonNode> slices, String node, Set<PeerMachine> unreachable) {
         List<ServicePort> ports = new ArrayList<>();
         if (ServiceSpecs.isBalanced(service) && !ServiceSpecs.clusterIp(service).isEmpty()) {
             for (JsonNode port : service.at("/spec/ports")) {
-                ports.add(of(service, port, slices, node));
+                ports.add(of(
+                        service,
+                        port,
+                        ReachableEndpoints.choose(slices, unreachable, some -> backends(port, some, node))));
             }
         }
         return ports;
     }
 
-    private static ServicePort of(JsonNode service, JsonNode port, Collection<? extends JsonNode> slices, String node) {
+    private static ServicePort of(JsonNode service, JsonNode port, List<Backend> backends) {
         JsonNode spec = service.path("spec");
         boolean sticky = Json.text(spec, "sessionAffinity").equals("ClientIP");
         Outside outside = new Outside(
@@ -143,7 +149,7 @@ public record ServicePort(
                         ? spec.at("/sessionAffinityConfig/clientIP/timeoutSeconds")
                                 .asInt()
                         : 0,
-                backends(port, slices, node));
+                backends);
     }
 
     /** The networks that may use load balancers' addresses. As in Kubernetes, spaces and host bits are allowed. */

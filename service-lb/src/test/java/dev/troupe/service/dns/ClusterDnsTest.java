@@ -85,6 +85,7 @@ class ClusterDnsTest {
 
     private static void tell(ClusterDns dns, JsonNode service, JsonNode... slices) {
         dns.update(ServiceSpecs.name(service), service, List.of(slices));
+        dns.complete();
     }
 
     private static SimpleResolver to(DnsServer server) throws IOException {
@@ -114,6 +115,22 @@ class ClusterDnsTest {
                 .map(Record::rdataToString)
                 .sorted()
                 .toList();
+    }
+
+    @Test
+    void deniesNoNameBeforeItHasAll() throws IOException {
+        ClusterDns starting = new ClusterDns("cluster.local");
+        try (DnsServer early = starting.serve(
+                InetAddress.ofLiteral("127.0.0.1"), 0, directory.resolve("none"), true, new TakenPorts())) {
+            Message query = query("web.default.svc.cluster.local.", Type.A);
+            assertThat(to(early).send(query).getRcode()).isEqualTo(Rcode.SERVFAIL);
+            assertThat(starting.isServing()).isFalse();
+
+            starting.complete();
+
+            assertThat(to(early).send(query).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+            assertThat(starting.isServing()).isTrue();
+        }
     }
 
     @Test
@@ -247,6 +264,7 @@ class ClusterDnsTest {
         ClusterNames names = new ClusterNames("cluster.local");
         JsonNode alias = service("out", "{\"type\":\"ExternalName\",\"externalName\":\"www.default.svc.example.com\"}");
         names.update("default/out", ServiceNames.of(names.domain(), alias, List.of()));
+        names.complete();
         InetAddress here = InetAddress.ofLiteral("127.0.0.1");
         try (DnsServer other = outer.serve(here, 0, directory.resolve("none"), true, new TakenPorts());
                 DnsServer inner = DnsServer.start(here, 0, names, asking(to(other)), new TakenPorts())) {

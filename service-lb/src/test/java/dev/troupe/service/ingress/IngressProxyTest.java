@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.testkit.InMemoryCluster;
 import java.io.IOException;
@@ -92,7 +94,8 @@ final class IngressProxyTest {
                 byDefault.key(),
                 cluster,
                 this::record,
-                taken)));
+                taken,
+                new Reachability(NodeLease.FOREVER, cluster::catchUp, machine -> true))));
         cluster.create(object("networking.k8s.io/v1", "IngressClass", "", "ours", """
             {"spec": {"controller": "troupe.dev/ingress"}}\
             """));

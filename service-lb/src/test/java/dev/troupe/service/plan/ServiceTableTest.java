@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -42,11 +44,31 @@ class ServiceTableTest {
     }
 
     private static ServiceTable table(JsonNode service, JsonNode... slices) {
-        return ServiceTable.of(ServicePort.of(service, List.of(slices), "node-1"));
+        return ServiceTable.of(ServicePort.of(service, List.of(slices), "node-1", Set.of()));
     }
 
     private static String chain(Map<String, String> elements, String key) {
         return Objects.requireNonNull(elements.get(key)).replace("goto ", "");
+    }
+
+    @Test
+    void endpointsOnUnreachableMachinesAreLeftOutUnlessTheyAreTheLast() {
+        JsonNode slice = slice("web", endpoint("10.17.2.3", "node-2", READY) + "," + endpoint("192.0.2.3", "", READY));
+        PeerMachine second = new PeerMachine("node-2", IpAddress.parse("192.0.2.2"), IpAddress.parse("10.17.2.0"));
+        PeerMachine third = new PeerMachine("node-3", IpAddress.parse("192.0.2.3"), IpAddress.parse("10.17.3.0"));
+
+        assertThat(backends(slice, second)).containsExactly("192.0.2.3");
+        assertThat(backends(slice, third)).containsExactly("10.17.2.3");
+        assertThat(backends(slice, second, third)).containsExactly("10.17.2.3", "192.0.2.3");
+    }
+
+    private static List<String> backends(JsonNode slice, PeerMachine... unreachable) {
+        return ServicePort.of(service("web", ""), List.of(slice), "node-1", Set.of(unreachable))
+                .getFirst()
+                .backends()
+                .stream()
+                .map(backend -> backend.address().toString())
+                .toList();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.IpNetwork;
 import dev.troupe.testkit.HostProgram;
+import dev.troupe.testkit.InNamespace;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import dev.troupe.vxlan.plan.ForwardingTable;
 import dev.troupe.vxlan.plan.OverlayPlan;

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.service.plan.PeerMachine;
+import dev.troupe.service.plan.ReachableEndpoints;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The pods behind each port of each Service. The cost of a change depends on the one Service only. */
@@ -23,8 +26,10 @@ public final class BackendTable {
      *
      * @param name {@code namespace/name}
      * @param slices the Service's
+     * @param unreachable machines whose endpoints are left out, unless a port has no others
      */
-    public void put(String name, JsonNode service, Collection<? extends JsonNode> slices) {
+    public void put(
+            String name, JsonNode service, Collection<? extends JsonNode> slices, Set<PeerMachine> unreachable) {
         Map<String, List<Backend>> byName = new HashMap<>();
         Map<Integer, List<Backend>> byNumber = new HashMap<>();
         for (JsonNode port : service.at("/spec/ports")) {
@@ -35,7 +40,8 @@ public final class BackendTable {
             String portName = Json.text(port, "name");
             Backend.Protocol spoken = spoken(Json.text(port, "appProtocol"));
             List<Backend> backends = new ArrayList<>();
-            for (ServiceEndpoints.Address address : ServiceEndpoints.of(slices, portName)) {
+            for (ServiceEndpoints.Address address :
+                    ReachableEndpoints.choose(slices, unreachable, some -> ServiceEndpoints.of(some, portName))) {
                 backends.add(new Backend(address.host(), address.port(), spoken));
             }
             byName.put(portName, List.copyOf(backends));

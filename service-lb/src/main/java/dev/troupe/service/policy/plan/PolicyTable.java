@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * neither map. A packet that the first chain accepts still passes the second.
  *
  * <p>The cluster's DNS has an address of the node: a third chain evaluates the policies of pods that send there.
+ * It comes before the translation to another node's server, and the first chain does not evaluate these packets again.
  *
  * <p>Pods have no IPv6 addresses except link-local ones. With these they could bypass all policies over the bridge, so
  * the bridge forwards no IPv6 while the table exists.
@@ -55,7 +56,7 @@ public final class PolicyTable {
               chain sent {
                 type filter hook forward priority -2; policy accept;
                 ct state established,related accept
-                ip saddr . ip daddr @%4$s accept
+            %7$s    ip saddr . ip daddr @%4$s accept
                 ip saddr vmap @%2$s
               }
               chain received {
@@ -68,7 +69,7 @@ public final class PolicyTable {
             """;
     private static final String TO_DNS = """
               chain asked {
-                type filter hook input priority -1; policy accept;
+                type filter hook prerouting priority mangle; policy accept;
                 ct state established,related accept
                 ip daddr %1$s ip saddr vmap @%2$s
               }
@@ -215,8 +216,9 @@ public final class PolicyTable {
         elements.forEach((collection, all) ->
                 all.keySet().forEach(element -> changed(collection).put(element, Optional.empty())));
         String toDns = dnsAddress.isEmpty() ? "" : TO_DNS.formatted(dnsAddress, Direction.EGRESS.pods);
+        String asked = dnsAddress.isEmpty() ? "" : "    ct original ip daddr " + dnsAddress + " accept\n";
         return REMOVAL
-                + SKELETON.formatted(NAME, Direction.EGRESS.pods, Direction.INGRESS.pods, SELVES, bridge, toDns)
+                + SKELETON.formatted(NAME, Direction.EGRESS.pods, Direction.INGRESS.pods, SELVES, bridge, toDns, asked)
                 + delta();
     }
 

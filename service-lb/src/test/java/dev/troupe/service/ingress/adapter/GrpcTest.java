@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,7 @@ final class GrpcTest {
             """), List.of(Json.read("""
                     {"addressType": "IPv4", "ports": [{"port": %d}],
                      "endpoints": [{"addresses": ["127.0.0.1"]}]}\
-                    """.formatted(pod.getPort()))));
+                    """.formatted(pod.getPort()))), Set.of());
         TlsSecrets.Pair pair = TlsSecrets.make("shop.example");
         ingress = new IngressServer(
                 new IngressSettings(

@@ -3,8 +3,10 @@ package dev.troupe.service.ingress.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.httpproxy.Backend;
+import dev.troupe.service.plan.PeerMachine;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +31,7 @@ final class BackendTableTest {
 
     @Test
     void findsReadyPodsByNumberAndName() {
-        table.put("shop/web", SERVICE, List.of(SLICE));
+        table.put("shop/web", SERVICE, List.of(SLICE), Set.of());
         assertThat(table.find(new ServiceBackendRef("shop/web", "", 80)))
                 .containsExactly(new Backend("10.17.1.2", 8080, Backend.Protocol.HTTP));
         assertThat(table.find(new ServiceBackendRef("shop/web", "safe", 0)))
@@ -45,9 +47,21 @@ final class BackendTableTest {
     @Test
     void thoseThatEndServeWhereNoneIsReady() {
         JsonNode ending = Json.read(SLICE.toString().replace("\"ready\":true", "\"ready\":false"));
-        table.put("shop/web", SERVICE, List.of(ending));
+        table.put("shop/web", SERVICE, List.of(ending), Set.of());
         assertThat(table.find(new ServiceBackendRef("shop/web", "", 80)))
                 .containsExactly(new Backend("10.17.1.4", 8080, Backend.Protocol.HTTP));
+    }
+
+    @Test
+    void avoidsPodsOnAnUnreachableMachine() {
+        JsonNode far = Json.read("""
+            {"addressType": "IPv4", "ports": [{"name": "http", "port": 8080, "protocol": "TCP"}],
+             "endpoints": [{"addresses": ["10.17.2.2"], "nodeName": "far"}]}
+            """);
+        PeerMachine off = new PeerMachine("far", IpAddress.parse("192.0.2.2"), IpAddress.parse("10.17.2.0"));
+        table.put("shop/web", SERVICE, List.of(SLICE, far), Set.of(off));
+        assertThat(table.find(new ServiceBackendRef("shop/web", "", 80)))
+                .containsExactly(new Backend("10.17.1.2", 8080, Backend.Protocol.HTTP));
     }
 
     @Test

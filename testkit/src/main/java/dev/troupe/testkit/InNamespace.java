@@ -1,4 +1,4 @@
-package dev.troupe.vxlan.adapter;
+package dev.troupe.testkit;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /** Runs tasks on threads in another network namespace (setns(2)), and waits for them. */
-record InNamespace(String name) implements Executor {
+public record InNamespace(String name) implements Executor {
     private static final int CLONE_NEWNET = 0x40000000;
     private static final Linker LINKER = Linker.nativeLinker();
     private static final MethodHandle OPEN = LINKER.downcallHandle(

@@ -1,0 +1,114 @@
+package dev.troupe.service;
+
+import dev.troupe.api.Failures;
+import dev.troupe.protocol.node.NodeLease;
+import dev.troupe.service.plan.PeerMachine;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the machines that this node cannot reach while the control plane cannot take their pods out of Services. As long
+ * as the control plane answers, no machine is added. A machine stays unreachable until it answers or its Node is gone.
+ */
+public final class Reachability {
+    /** The pause between two calls of {@link #check}. */
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
+    private static final long ANSWER_MILLIS = 1000;
+
+    private final NodeLease lease;
+    private final Supplier<CompletionStage<Long>> committedHead;
+    private final Predicate<PeerMachine> probe;
+    private final Map<Class<?>, Consumer<Set<PeerMachine>>> listeners = new HashMap<>();
+    private volatile List<PeerMachine> others = List.of();
+    private volatile Set<PeerMachine> unreachable = Set.of();
+
+    /**
+     * @param committedHead reads the latest revision from the database, or from a control node
+     * @param probe whether a machine answers; blocks for a short time
+     */
+    public Reachability(NodeLease lease, Supplier<CompletionStage<Long>> committedHead, Predicate<PeerMachine> probe) {
+        this.lease = lease;
+        this.committedHead = committedHead;
+        this.probe = probe;
+    }
+
+    /** Sets the other nodes of the cluster. */
+    public void use(Collection<PeerMachine> machines) {
+        others = List.copyOf(machines);
+    }
+
+    /**
+     * Tells a listener the unreachable machines, at once and after each change.
+     *
+     * @param owner has one listener, which it replaces when it restarts
+     */
+    public synchronized void follow(Class<?> owner, Consumer<Set<PeerMachine>> listener) {
+        listeners.put(owner, listener);
+        listener.accept(unreachable);
+    }
+
+    /** Probes the machines that are in doubt, all at once. Blocks; one caller at a time. */
+    public void check() {
+        List<PeerMachine> all = others;
+        List<PeerMachine> inDoubt = all.isEmpty() || controlPlaneAnswers()
+                ? all.stream().filter(unreachable::contains).toList()
+                : all;
+        Set<PeerMachine> silent = ConcurrentHashMap.newKeySet();
+        try (ExecutorService probes = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (PeerMachine machine : inDoubt) {
+                probes.execute(() -> {
+                    if (!probe.test(machine)) {
+                        silent.add(machine);
+                    }
+                });
+            }
+        }
+        publish(Set.copyOf(silent));
+    }
+
+    /** The lease proves a majority of control nodes, and the head their database. */
+    private boolean controlPlaneAnswers() {
+        return lease.valid()
+                && committedHead
+                        .get()
+                        .thenApply(_ -> true)
+                        .toCompletableFuture()
+                        .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                        .exceptionally(failure -> {
+                            LOG.debug("the control plane does not answer: {}", Failures.text(failure));
+                            return false;
+                        })
+                        .join();
+    }
+
+    private synchronized void publish(Set<PeerMachine> silent) {
+        if (silent.equals(unreachable)) {
+            return;
+        }
+        if (silent.isEmpty()) {
+            LOG.info("Services use the endpoints on all machines again");
+        } else {
+            LOG.warn(
+                    "Services avoid the endpoints on machines that do not answer: {}",
+                    silent.stream().map(PeerMachine::node).sorted().toList());
+        }
+        unreachable = silent;
+        listeners.values().forEach(listener -> listener.accept(silent));
+    }
+}

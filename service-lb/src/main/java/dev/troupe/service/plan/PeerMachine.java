@@ -1,0 +1,12 @@
+package dev.troupe.service.plan;
+
+import dev.troupe.api.IpAddress;
+
+/**
+ * The machine of another node.
+ *
+ * @param node the node's name
+ * @param address in the nodes' network
+ * @param overlayAddress its own address in the pod network
+ */
+public record PeerMachine(String node, IpAddress address, IpAddress overlayAddress) {}

@@ -1,0 +1,72 @@
+package dev.troupe.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.api.IpAddress;
+import dev.troupe.service.plan.PeerMachine;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReachabilityTest {
+    private static final PeerMachine SECOND = machine(2);
+    private static final PeerMachine THIRD = machine(3);
+
+    private final Set<PeerMachine> poweredOff = ConcurrentHashMap.newKeySet();
+    private boolean leased = true;
+    private CompletableFuture<Long> head = CompletableFuture.completedFuture(7L);
+    private Set<PeerMachine> unreachable = Set.of();
+    private final Reachability reachability =
+            new Reachability(() -> leased, () -> head, machine -> !poweredOff.contains(machine));
+
+    private static PeerMachine machine(int number) {
+        return new PeerMachine(
+                "node-" + number, IpAddress.parse("192.0.2." + number), IpAddress.parse("10.17." + number + ".0"));
+    }
+
+    @BeforeEach
+    void begin() {
+        reachability.follow(getClass(), machines -> unreachable = machines);
+        reachability.use(List.of(SECOND, THIRD));
+        poweredOff.add(SECOND);
+    }
+
+    private Set<PeerMachine> check() {
+        reachability.check();
+        return unreachable;
+    }
+
+    @Test
+    void aControlPlaneThatAnswersDecidesAlone() {
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void withoutALeaseAMachineIsAvoidedUntilItIsBack() {
+        leased = false;
+        assertThat(check()).containsExactly(SECOND);
+        poweredOff.clear();
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void controlNodesWithoutTheirDatabaseDoNotAnswer() {
+        head = new CompletableFuture<>();
+        assertThat(check()).containsExactly(SECOND);
+    }
+
+    @Test
+    void theReturnOfTheControlPlaneBringsNoMachineBack() {
+        leased = false;
+        check();
+        leased = true;
+        poweredOff.add(THIRD);
+        assertThat(check()).containsExactly(SECOND);
+
+        reachability.use(List.of(THIRD));
+        assertThat(check()).isEmpty();
+    }
+}
