@@ -87,12 +87,79 @@ class ITMachines {
                 .contains("m1: docker.io/library/" + IMAGE, "m2: docker.io/library/" + IMAGE);
         runsPods(first, admin, "m1", "m2");
 
-        second.reboot();
+        shutDownInOrder(first, second, admin);
         first.cutPower();
         first.start();
 
         awaitNodes(first, admin, "m1", "m2");
         runsPods(first, admin, "m1", "m2");
+    }
+
+    /** A worker alone; then the only control node; then the worker, whose control node is away. */
+    private static void shutDownInOrder(Machine first, Machine second, String admin) throws IOException {
+        ShutdownWitnesses onFirst = new ShutdownWitnesses(first);
+        ShutdownWitnesses onSecond = new ShutdownWitnesses(second);
+        awaitOk(first, admin, "apply", "-f", onFirst.manifests(IMAGE).toString());
+        awaitOk(first, admin, "apply", "-f", onSecond.manifests(IMAGE).toString());
+        awaitReady(first, admin, onFirst, onSecond);
+        String[] setPod = {"get", "pod", "set-m2-0", "-o", "jsonpath={.metadata.uid}"};
+        String before = awaitOk(first, admin, setPod);
+
+        second.run("systemctl", "restart", "troupe");
+        await("the worker has restarted")
+                .atMost(SOON)
+                .until(() -> second.attempt("test", "-e", "/run/troupe/ready").ok());
+        assertThat(onSecond.takeEvents()).as("a restart of the service").isEmpty();
+
+        second.powerOff();
+        assertEndedInOrder(onSecond.takeEvents(), "bare", "set");
+        await("the StatefulSet has replaced its pod")
+                .atMost(SOON)
+                .until(() -> !awaitOk(first, admin, setPod).equals(before));
+        second.start();
+        awaitReady(first, admin, onSecond);
+
+        first.powerOff();
+        assertEndedInOrder(onFirst.takeEvents(), "bare", "set");
+        assertThat(Files.readString(first.file("/var/lib/troupe/node/database/server.log")))
+                .contains("received fast shutdown request", "database system is shut down");
+        second.powerOff();
+        assertEndedInOrder(onSecond.takeEvents(), "bare");
+
+        first.start();
+        second.start();
+        // Each start adds a line to the pod's emptyDir.
+        awaitLog(first, admin, "bare-m1", "started\n".repeat(2));
+        awaitLog(first, admin, "bare-m2", "started\n".repeat(3));
+        awaitReady(first, admin, onFirst, onSecond);
+    }
+
+    private static void assertEndedInOrder(List<String> events, String... ordinary) {
+        for (String pod : ordinary) {
+            assertThat(events)
+                    .containsSubsequence(
+                            pod + " hook",
+                            pod + " signal",
+                            pod + " end",
+                            "critical hook",
+                            "critical signal",
+                            "critical end");
+        }
+    }
+
+    private static void awaitReady(Machine machine, String kubeconfig, ShutdownWitnesses... all) {
+        for (ShutdownWitnesses witnesses : all) {
+            for (String pod : witnesses.pods()) {
+                awaitOk(machine, kubeconfig, "wait", "pod", pod, "--for=condition=Ready", "--timeout=10s");
+            }
+        }
+    }
+
+    private static void awaitLog(Machine machine, String kubeconfig, String pod, String log) {
+        await("the log of " + pod)
+                .atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(awaitOk(machine, kubeconfig, "logs", pod)).isEqualTo(log));
     }
 
     /** As in docs/install.md for a checkout at /opt/troupe. */
@@ -105,6 +172,8 @@ class ITMachines {
         Files.writeString(
                 settings.resolve("java.conf"),
                 "[Service]\nEnvironment=JAVA_HOME=" + System.getProperty("java.home") + "\n");
+        // A node needs neither.
+        machine.run("systemctl", "mask", "dbus.socket", "dbus.service", "systemd-logind.service");
         machine.run("systemctl", "daemon-reload");
         machine.run("systemctl", "enable", "--now", "troupe");
     }
@@ -149,10 +218,7 @@ class ITMachines {
                     "-c",
                     "echo hello from $HOSTNAME; sleep 3600");
             awaitOk(machine, kubeconfig, "wait", "pod", pod, "--for=condition=Ready", "--timeout=60s");
-            await("the log of " + pod)
-                    .atMost(SOON)
-                    .untilAsserted(() -> assertThat(awaitOk(machine, kubeconfig, "logs", pod))
-                            .isEqualTo("hello from " + pod + "\n"));
+            awaitLog(machine, kubeconfig, pod, "hello from " + pod + "\n");
             assertThat(awaitOk(machine, kubeconfig, "exec", pod, "--", "hostname"))
                     .isEqualTo(pod + "\n");
         }

@@ -189,14 +189,14 @@ final class Machine implements AutoCloseable {
         }
     }
 
-    /** Shuts down in order and starts again, as after an update of the kernel. */
-    void reboot() throws IOException {
+    /** Shuts down in order; returns when it is off. */
+    void powerOff() {
         Process before = container;
         attempt("systemctl", "poweroff");
-        if (before != null) {
-            ProcessExit.await(before.toHandle(), BOOT);
+        if (before != null && !ProcessExit.await(before.toHandle(), COMMAND)) {
+            throw new AssertionError(name + " does not shut down");
         }
-        start();
+        container = null;
     }
 
     /** Ends all of its processes at once, without notice. */

@@ -37,6 +37,7 @@ final class Machine {
     private final Map<String, Instant> lastShort = new ConcurrentHashMap<>();
     private NodeFacts.@Nullable Storage storage;
     private boolean podLeft;
+    private volatile boolean shuttingDown;
 
     /** @param proc usually /proc */
     Machine(NodeAgentSettings settings, VolumeManager volumes, InstantSource clock, Path proc) {
@@ -49,6 +50,11 @@ final class Machine {
     /** Sets what is known about this machine's disks. */
     synchronized void tell(NodeFacts.Storage seen) {
         storage = seen;
+    }
+
+    /** From now on the node is not ready. */
+    void shutDown() {
+        shuttingDown = true;
     }
 
     /** Whether an evicted pod has left since the last call: its images may be unused now. */
@@ -95,7 +101,8 @@ final class Machine {
                     runtime,
                     pressure(),
                     storage(),
-                    volumes.volumesInUse());
+                    volumes.volumesInUse(),
+                    shuttingDown);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.EvictionRanking;
 import dev.troupe.node.plan.NodeFacts;
+import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.pod.PodFolders;
@@ -66,6 +67,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private Set<String> leftovers = Set.of();
     private final LogRotation logRotation;
     private @Nullable NodeAgentDependencies services;
+    private @Nullable ActorRef<NodeRegistration.Command> registration;
     private boolean synced;
 
     /**
@@ -95,6 +97,11 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     /** Health check: {@code replyTo} receives the reason why the agent manages no pods yet, or "". */
     record Ping(ActorRef<String> replyTo) implements Command {}
+
+    /** See {@link NodeAgentSupervisor.ShutDown}. */
+    record ShutDown(CompletableFuture<Void> done) implements Command {}
+
+    record StopPod(String uid, PodShutdown order) implements Command {}
 
     private record Start() implements Command {}
 
@@ -156,6 +163,12 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Ping ping -> ping.replyTo().tell(synced ? "" : "the node agent has not found its pods yet");
+            case ShutDown(var done) -> {
+                if (!shutDown(done)) {
+                    return Behaviors.stopped();
+                }
+            }
+            case StopPod(var uid, var order) -> workers.tell(uid, new PodWorker.ShutDown(order));
             case Start start -> start();
             case Inventory inventory -> run(inventory);
             case StartFailed failed -> {
@@ -225,7 +238,21 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     private void register(String runtimeVersion) {
         NodeRegistration.Parts its = NodeRegistration.Parts.of(parts);
-        getContext().spawn(NodeRegistration.create(its, machine, runtimeVersion), "registration");
+        registration = getContext().spawn(NodeRegistration.create(its, machine, runtimeVersion), "registration");
+    }
+
+    /** False if the agent does not know its pods yet; then they are left to {@link ContainerShutdown}. */
+    private boolean shutDown(CompletableFuture<Void> done) {
+        if (!synced || registration == null) {
+            done.complete(null);
+            return false;
+        }
+        machine.shutDown();
+        workers.hold(
+                PodShutdown.untilBoot(parts.settings().shutdown(), parts.clock().instant()));
+        ActorRef<Command> self = getContext().getSelf();
+        getContext().spawn(NodeShutdown.create(parts, registration, self, done), "shutdown");
+        return true;
     }
 
     private void subscribe() {

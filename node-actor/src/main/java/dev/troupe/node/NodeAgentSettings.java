@@ -6,6 +6,7 @@ import dev.troupe.node.plan.ImageVerification;
 import dev.troupe.node.plan.NodeRegistrationSpec;
 import dev.troupe.node.plan.NodeTaint;
 import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.ShutdownSettings;
 import dev.troupe.node.plan.StorageSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
@@ -57,7 +58,8 @@ public record NodeAgentSettings(
         Confinement confinement,
         Duration relistInterval,
         StorageSettings storage,
-        ImageVerification imageVerification) {
+        ImageVerification imageVerification,
+        ShutdownSettings shutdown) {
 
     /** @param node the object at {@code troupe.node} */
     public static NodeAgentSettings of(Config node) {
@@ -94,7 +96,8 @@ public record NodeAgentSettings(
                 Confinement.of(node),
                 node.getDuration("relist-interval"),
                 StorageSettings.of(node),
-                ImageVerification.of(node));
+                ImageVerification.of(node),
+                ShutdownSettings.of(node));
     }
 
     private static NodeRegistrationSpec registration(Config node) {

@@ -4,9 +4,11 @@ import dev.troupe.api.Failures;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -26,6 +28,7 @@ public final class NodeAgentSupervisor extends AbstractBehavior<NodeAgentSupervi
     private Instant begun = Instant.MIN;
     private Duration pause = BackOff.HOST.first();
     private int incarnation;
+    private @Nullable CompletableFuture<Void> shutdown;
     private String failure = "";
 
     /** Messages of this actor. */
@@ -37,6 +40,13 @@ public final class NodeAgentSupervisor extends AbstractBehavior<NodeAgentSupervi
      * @param replyTo receives the reason why no agent manages the pods; "" if one does
      */
     public record Ping(ActorRef<String> replyTo) implements Command {}
+
+    /**
+     * The machine shuts down: the node becomes NotReady, stops its pods and starts nothing any more.
+     *
+     * @param done completed when the agent has done what it can; containers may be left for {@link ContainerShutdown}
+     */
+    public record ShutDown(CompletableFuture<Void> done) implements Command {}
 
     private record Start() implements Command {}
 
@@ -58,12 +68,14 @@ public final class NodeAgentSupervisor extends AbstractBehavior<NodeAgentSupervi
         return newReceiveBuilder()
                 .onMessage(Command.class, this::on)
                 .onSignal(ChildFailed.class, this::failed)
+                .onSignal(Terminated.class, ended -> this)
                 .build();
     }
 
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Start start -> start();
+            case ShutDown(var done) -> shutDown(done);
             case Ping ping -> {
                 if (agent == null) {
                     ping.replyTo().tell("the node agent failed and will restart soon: " + failure);
@@ -75,7 +87,25 @@ public final class NodeAgentSupervisor extends AbstractBehavior<NodeAgentSupervi
         return this;
     }
 
+    private void shutDown(CompletableFuture<Void> done) {
+        if (shutdown != null) {
+            shutdown.thenRun(() -> done.complete(null));
+            return;
+        }
+        shutdown = done;
+        if (agent == null) {
+            done.complete(null);
+        } else {
+            agent.tell(new NodeAgent.ShutDown(done));
+        }
+    }
+
     private void start() {
+        if (shutdown != null) {
+            // A new agent would start the stopped containers again.
+            shutdown.complete(null);
+            return;
+        }
         incarnation++;
         begun = parts.clock().instant();
         agent = getContext().spawn(NodeAgent.create(parts), "agent-" + incarnation);

@@ -67,7 +67,8 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     /** Messages of this actor. */
     sealed interface Command {}
 
-    private record Look() implements Command {}
+    /** Compares the Node object with the machine now. */
+    record Look() implements Command {}
 
     /** The control plane has set the node's Ready condition to Unknown. */
     private record Doubted() implements Command {}

@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.pod.PodReport;
 import dev.troupe.node.pod.PodWorker;
 import dev.troupe.node.pod.PodWorkerDependencies;
@@ -24,6 +25,7 @@ final class PodWorkers {
     private final Map<String, ActorRef<PodWorker.Command>> running = new HashMap<>();
     private final Map<String, Fallen> fallen = new HashMap<>();
     private long spawned;
+    private @Nullable PodShutdown held;
 
     /** @param reports receives the workers' reports */
     PodWorkers(ActorContext<?> context, ActorRef<PodReport> reports, InstantSource clock) {
@@ -53,7 +55,15 @@ final class PodWorkers {
                 context.spawn(PodWorker.create(services, uid, fresh, reports), "pod-" + uid + "-" + spawned);
         context.watch(worker);
         running.put(uid, worker);
+        if (held != null) {
+            worker.tell(new PodWorker.ShutDown(held));
+        }
         return worker;
+    }
+
+    /** Workers that start from now on get this order first, so that their pods wait for the next boot. */
+    void hold(PodShutdown order) {
+        held = order;
     }
 
     /** Sends a message to the pod's worker; starts a worker, which observes everything, if there is none. */

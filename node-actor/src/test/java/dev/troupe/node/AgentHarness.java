@@ -119,6 +119,18 @@ final class AgentHarness implements AutoCloseable {
         agent = startAgent();
     }
 
+    /** Tells the agent that the machine shuts down; the result is complete when the agent has done its part. */
+    CompletableFuture<Void> shutDown() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        agent.tell(new NodeAgentSupervisor.ShutDown(done));
+        return done;
+    }
+
+    /** As if the agent's process died: the runtime keeps running. */
+    void stopAgent() {
+        testKit.stop(agent);
+    }
+
     /** The agent's reply to a health check; null if there is none within a second. */
     @Nullable
     String ping() {

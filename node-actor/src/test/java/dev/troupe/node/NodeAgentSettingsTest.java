@@ -1,6 +1,7 @@
 package dev.troupe.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -12,6 +13,7 @@ import dev.troupe.node.plan.ImageVerification;
 import dev.troupe.node.plan.NodeRegistrationSpec;
 import dev.troupe.node.plan.NodeTaint;
 import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.ShutdownSettings;
 import dev.troupe.node.plan.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +63,14 @@ class NodeAgentSettingsTest {
                                 new Least(0, 0),
                                 50,
                                 Duration.ofMinutes(5)),
-                        new ImageVerification(ImageVerification.Policy.NEVER_VERIFY_PRELOADED_IMAGES, List.of())));
+                        new ImageVerification(ImageVerification.Policy.NEVER_VERIFY_PRELOADED_IMAGES, List.of()),
+                        new ShutdownSettings(Duration.ofSeconds(90), Duration.ofSeconds(30))));
+    }
+
+    @Test
+    void refusesMoreTimeForCriticalPodsThanForAll() {
+        assertThatThrownBy(() -> settings("troupe.node.shutdown-grace-period = 10 s"))
+                .hasMessageContaining("shutdown-grace-period-critical-pods is 30 s");
     }
 
     @Test

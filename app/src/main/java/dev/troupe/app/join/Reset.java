@@ -2,6 +2,7 @@ package dev.troupe.app.join;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.node.HostNetwork;
+import dev.troupe.app.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.ControlGroups;
@@ -28,8 +29,8 @@ public final class Reset {
 
     /** The existing files that would be removed. */
     public List<Path> remains() {
-        Stream<Path> ofWatchdog =
-                Stream.of("watchdog.sh", "watchdog.pid", "lease.until").map(layout.run()::resolve);
+        Stream<Path> ofWatchdog = Stream.of("watchdog.sh", "watchdog.pid", "lease.until", ShutdownSocket.NAME)
+                .map(layout.run()::resolve);
         Stream<Path> ofNode = Stream.of(
                 layout.nodeConf(),
                 layout.adminConf(),

@@ -191,6 +191,11 @@ final class NodeRuntime {
                         () -> blocking.execute(() -> meter.measure(feed, clock.instant())),
                         system.executionContext());
         MailboxMetrics.follow(system);
+        ShutdownSocket.listenUnderSystemd(node, () -> {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            agent.tell(new NodeAgentSupervisor.ShutDown(done));
+            return done;
+        });
         return new NodeAgentHandle(system, agent, ready);
     }
 

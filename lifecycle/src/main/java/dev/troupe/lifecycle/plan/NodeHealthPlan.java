@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.protocol.node.ShutdownNotice;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -108,7 +109,10 @@ public final class NodeHealthPlan {
             case HERE -> {
                 if (Conditions.status(node, "Ready").equals("False")) {
                     desired.put(NOT_READY + ":NoSchedule", "");
-                    desired.put(NOT_READY + ":NoExecute", "");
+                    // An agent that shuts down ends its pods itself, and some of them are to run again after the boot.
+                    if (!ShutdownNotice.isOn(node)) {
+                        desired.put(NOT_READY + ":NoExecute", "");
+                    }
                 }
                 PRESSURE.forEach((type, taint) -> {
                     if (Conditions.isTrue(node, type)) {

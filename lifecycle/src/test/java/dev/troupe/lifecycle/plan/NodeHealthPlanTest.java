@@ -28,6 +28,14 @@ class NodeHealthPlanTest {
     }
 
     @Test
+    void aNodeThatShutsDownGetsNoPodsAndLosesNone() {
+        ObjectNode node = node("False", "[]");
+        ((ObjectNode) node.at("/status/conditions/1")).put("message", "node is shutting down");
+        assertThat(taints(Objects.requireNonNull(NodeHealthPlan.taintPatch(node, "7", NodeReachability.HERE, NOW))))
+                .containsExactly("node.kubernetes.io/not-ready:NoSchedule");
+    }
+
+    @Test
     void nothingIsKnownOfALostNode() {
         ObjectNode patch =
                 Objects.requireNonNull(NodeHealthPlan.statusPatch(node("True", "[]"), NodeReachability.LOST, NOW));

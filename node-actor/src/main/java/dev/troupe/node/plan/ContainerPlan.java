@@ -1,5 +1,7 @@
 package dev.troupe.node.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.Device;
 import dev.troupe.node.port.ImageFacts;
@@ -234,6 +236,22 @@ public final class ContainerPlan {
                         .terminationMessage(pod.getMetadata().getUid(), container.getName(), attempt)
                         .toString());
         annotations.put(Labels.GRACE_PERIOD_SECONDS, Long.toString(Pods.graceSeconds(pod)));
+        if (container.getLifecycle() != null && container.getLifecycle().getPreStop() != null) {
+            annotations.put(Labels.PRE_STOP, preStop(container));
+        }
+        if (Pods.isCritical(pod)) {
+            annotations.put(Labels.CRITICAL, "true");
+        }
+        int position = pod.getSpec().getInitContainers().indexOf(container);
+        if (position >= 0 && Pods.isSidecar(container)) {
+            annotations.put(Labels.SIDECAR, Integer.toString(position));
+        }
         return annotations;
+    }
+
+    private static String preStop(Container container) {
+        ObjectNode hook = Json.toTree(container).retain("name", "ports", "lifecycle");
+        Json.child(hook, "lifecycle").retain("preStop");
+        return hook.toString();
     }
 }

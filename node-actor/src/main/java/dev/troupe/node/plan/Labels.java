@@ -20,5 +20,14 @@ public final class Labels {
 
     public static final String GRACE_PERIOD_SECONDS = "io.kubernetes.pod.terminationGracePeriod";
 
+    /** A container with only its name, ports and preStop hook, as JSON. This and the next two serve a shutdown without agent. */
+    public static final String PRE_STOP = "dev.troupe.preStop";
+
+    /** On the containers of critical pods. */
+    public static final String CRITICAL = "dev.troupe.critical";
+
+    /** A sidecar's position among the init containers. */
+    public static final String SIDECAR = "dev.troupe.sidecar";
+
     private Labels() {}
 }

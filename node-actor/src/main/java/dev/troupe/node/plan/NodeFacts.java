@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param pressure which resources are scarce
  * @param storage null until the agent has checked it
  * @param volumesInUse CSI volumes that are mounted or about to be
+ * @param shuttingDown whether the machine shuts down
  */
 public record NodeFacts(
         String name,
@@ -38,7 +39,8 @@ public record NodeFacts(
         RuntimeStatus runtime,
         Pressure pressure,
         @Nullable Storage storage,
-        List<String> volumesInUse) {
+        List<String> volumesInUse,
+        boolean shuttingDown) {
 
     /** The machine's values in {@code status.nodeInfo}. */
     public record Machine(

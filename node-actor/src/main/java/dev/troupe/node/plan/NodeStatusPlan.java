@@ -7,6 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
 import dev.troupe.node.port.ImageFacts;
+import dev.troupe.protocol.node.ShutdownNotice;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -194,12 +195,15 @@ public final class NodeStatusPlan {
                 pressure.pid(),
                 pressure.pid() ? "KubeletHasInsufficientPID" : "KubeletHasSufficientPID",
                 pressure.pid() ? "kubelet has insufficient PID available" : "kubelet has sufficient PID available");
-        boolean ready = facts.runtime().ready();
+        boolean ready = facts.runtime().ready() && !facts.shuttingDown();
         set(conditions, now, "Ready", ready, ready ? "KubeletReady" : "KubeletNotReady", readiness(facts));
         return conditions;
     }
 
     private static String readiness(NodeFacts facts) {
+        if (facts.shuttingDown()) {
+            return ShutdownNotice.MESSAGE;
+        }
         if (facts.runtime().ready()) {
             return "kubelet is posting ready status";
         }

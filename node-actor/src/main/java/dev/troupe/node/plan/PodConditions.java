@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.pod.NodeLost;
+import dev.troupe.protocol.node.ShutdownNotice;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
@@ -22,6 +23,7 @@ final class PodConditions {
     private final Pod pod;
     private final ArrayNode conditions;
     private final Instant now;
+    private boolean shuttingDown;
 
     /** @param current the conditions that the API has */
     PodConditions(Pod pod, JsonNode current, Instant now) {
@@ -53,6 +55,11 @@ final class PodConditions {
         return conditions;
     }
 
+    /** From now on the pod is not ready, whatever its containers do. */
+    void nodeShutsDown() {
+        shuttingDown = true;
+    }
+
     /** These two conditions exist only while there is something to report. */
     void resize(PodWorkerState.@Nullable Unmet unmet, boolean underWay, @Nullable String failure) {
         if (unmet == null) {
@@ -67,7 +74,7 @@ final class PodConditions {
         }
     }
 
-    /** The node ended the pod for want of resources, which policies of Jobs do not count as a failure of the pod. */
+    /** The node ended the pod for reasons of its own, which policies of Jobs do not count as a failure of the pod. */
     void disrupted(String message) {
         set("DisruptionTarget", true, "TerminationByKubelet", message);
     }
@@ -128,7 +135,11 @@ final class PodConditions {
             return;
         }
         String gates = closedGates();
-        set("Ready", gates.isEmpty(), gates.isEmpty() ? "" : "ReadinessGatesNotReady", gates);
+        if (shuttingDown) {
+            set("Ready", false, "NodeShutdown", ShutdownNotice.MESSAGE);
+        } else {
+            set("Ready", gates.isEmpty(), gates.isEmpty() ? "" : "ReadinessGatesNotReady", gates);
+        }
         set("ContainersReady", true, "", "");
     }
 

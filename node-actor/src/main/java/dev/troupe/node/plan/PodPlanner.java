@@ -17,7 +17,12 @@ public final class PodPlanner {
      */
     public static Plan plan(
             @Nullable Pod pod, ObservedPodState observed, PodWorkerState memory, long orphanGraceSeconds, Instant now) {
-        return switch (DesiredPodState.of(pod, observed, memory, orphanGraceSeconds, now)) {
+        DesiredPodState goal = DesiredPodState.of(pod, observed, memory, orphanGraceSeconds, now);
+        PodShutdown shutdown = memory.shutdown();
+        if (shutdown != null) {
+            return ShutdownPlan.plan(pod, observed, memory, goal, shutdown, now);
+        }
+        return switch (goal) {
             case DesiredPodState.Run run when pod != null -> new RunPlan(pod, observed, memory, now).plan();
             case DesiredPodState.Run run -> throw new IllegalStateException("a pod without object cannot run: " + run);
             case DesiredPodState.End end -> EndPlan.plan(pod, observed, memory, end, now);

@@ -74,6 +74,9 @@ public final class PodStatusPlan {
         if (memory.ended() != null && memory.ended().disrupted()) {
             conditions.disrupted(memory.ended().message());
         }
+        if (memory.shutdown() != null) {
+            conditions.nodeShutsDown();
+        }
         status.set("conditions", conditions.update(sandboxReady, coming, init, ordinary));
         addresses(pod, current, observed, host, status);
         resources(pod, memory, status);

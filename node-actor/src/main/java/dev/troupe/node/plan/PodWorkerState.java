@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param unmet why the pod does not get the requested resources now; null if it does
  * @param resizeFailure why the last attempt to resize the pod failed; null if it did not
  * @param cleaned whether folders and cgroups are removed
+ * @param shutdown null unless the pod must stop because the machine shuts down
  */
 public record PodWorkerState(
         Set<String> inFlight,
@@ -41,7 +42,8 @@ public record PodWorkerState(
         Map<String, Given> given,
         @Nullable Unmet unmet,
         @Nullable String resizeFailure,
-        boolean cleaned) {
+        boolean cleaned,
+        @Nullable PodShutdown shutdown) {
 
     public static final PodWorkerState NEW = new PodWorkerState(
             Set.of(),
@@ -58,7 +60,8 @@ public record PodWorkerState(
             Map.of(),
             null,
             null,
-            false);
+            false,
+            null);
 
     /** The image of a container's next attempt. */
     public sealed interface ImageState {
@@ -121,7 +124,7 @@ public record PodWorkerState(
      * The phase in which a pod ends by a decision of the agent (deadline, eviction).
      *
      * @param graceSeconds how long its containers may take to end; null for the pod's own grace
-     * @param disrupted whether the pod ends for want of resources of the node, not by its own fault
+     * @param disrupted whether the pod ends because of its node, not by its own fault
      */
     public record Ended(
             String phase,

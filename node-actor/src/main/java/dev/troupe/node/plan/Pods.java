@@ -129,6 +129,14 @@ public final class Pods {
         return isTerminal(phase);
     }
 
+    /** Whether the API shows the pod as ready. */
+    public static boolean isReady(Pod pod) {
+        return pod.getStatus() != null
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(condition ->
+                                "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
+    }
+
     public static boolean isTerminal(@Nullable String phase) {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
@@ -139,7 +147,7 @@ public final class Pods {
     }
 
     /** Whether the system needs the pod: the node never evicts it, and accepts it under pressure. */
-    static boolean isCritical(Pod pod) {
+    public static boolean isCritical(Pod pod) {
         return priority(pod) >= SystemPriorities.LOWEST;
     }
 

@@ -184,10 +184,11 @@ final class ContainerSteps {
                 ? null
                 : container.getLifecycle().getPreStop();
         Duration grace = Duration.between(clock.instant(), step.deadline());
-        CompletionStage<Void> left =
-                pod != null && pod.getMetadata().getDeletionTimestamp() != null && grace.isPositive()
-                        ? rotation.left(pod.getMetadata().getUid())
-                        : CompletableFuture.completedFuture(null);
+        CompletionStage<Void> left = pod != null
+                        && (pod.getMetadata().getDeletionTimestamp() != null || !Pods.isReady(pod))
+                        && grace.isPositive()
+                ? rotation.left(pod.getMetadata().getUid())
+                : CompletableFuture.completedFuture(null);
         return left.thenCompose(gone -> container != null && hook != null && step.preStop() && grace.isPositive()
                         ? hooks.run(hook, container, step.id(), address(observed), left(step.deadline()))
                         : CompletableFuture.completedFuture(Optional.<String>empty()))

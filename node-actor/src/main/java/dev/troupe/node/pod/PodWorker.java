@@ -9,18 +9,15 @@ import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.Plan;
 import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.PodPlanner;
+import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.PodStatusPlan;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;
-import dev.troupe.node.probe.ProbeAnswer;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.time.DurationLimits;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Probe;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +45,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     private final PodEvents events;
     private final WorkerMemory memory = new WorkerMemory();
     private final ProbeManager probes = new ProbeManager();
+    private final ProbeRunner probeRunner;
     private final RelistBackoff pace = new RelistBackoff();
     private final StepTraces traces = new StepTraces();
     private final PodStatusManager statusManager = new PodStatusManager();
@@ -83,16 +81,16 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     /** The node needs the pod's resources. */
     public record Evict(String message) implements Command {}
 
+    /** The machine shuts down. */
+    public record ShutDown(PodShutdown order) implements Command {}
+
     private record Observation(long number, @Nullable ObservedPodState seen) implements Command {}
 
     private record StepEnded(PodAction step, Outcome outcome) implements Command {}
 
     private record HookEnded(String container, String instanceId, Optional<String> failure) implements Command {}
 
-    /** @param left the remaining wait: an object may specify more than a timer supports */
-    private record ProbeDue(ProbeManager.Slot slot, Duration left) implements Command {}
-
-    private record ProbeAnswered(ProbeManager.Slot slot, ProbeAnswer answer) implements Command {}
+    record Probing(ProbeRunner.Message message) implements Command {}
 
     private record StatusWritten(
             @Nullable WriteResponse written, @Nullable Throwable failure) implements Command {}
@@ -123,6 +121,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         this.timers = timers;
         this.observer = new Observer(services.runtime(), uid, services.nodeName());
         this.events = new PodEvents(services.events());
+        this.probeRunner = new ProbeRunner(context, timers, services, probes, events);
         if (fresh) {
             this.observed = ObservedPodState.NOTHING;
         } else {
@@ -159,11 +158,15 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             }
             case ReferencesChanged changed -> memory.referencesChanged();
             case Evict evict -> memory.evict(evict.message(), events);
+            case ShutDown(var order) -> memory.shutDown(order);
             case Observation observation -> on(observation);
             case StepEnded ended -> on(ended);
             case HookEnded ended -> on(ended);
-            case ProbeDue due -> on(due);
-            case ProbeAnswered answered -> on(answered);
+            case Probing(var message) -> {
+                if (pod != null && observed != null) {
+                    probeRunner.on(message, pod, observed, isTerminating());
+                }
+            }
             case StatusWritten written -> on(written);
             case Wake wake -> {}
         }
@@ -198,9 +201,11 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         if (overdue != null) {
             events.normal(overdue.reason(), overdue.message());
         }
+        memory.endIfShutDown(pod, seen, now);
         PodWorkerState before = snapshot();
         DesiredPodState goal = DesiredPodState.of(pod, seen, before, orphanGraceSeconds, now);
-        if (goal instanceof DesiredPodState.End) {
+        boolean stopping = goal instanceof DesiredPodState.End || before.shutdown() != null;
+        if (stopping) {
             memory.terminating(now);
         }
         Plan plan = PodPlanner.plan(pod, seen, snapshot(), orphanGraceSeconds, now);
@@ -213,10 +218,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             timers.startSingleTimer("wake", new Wake(), DurationLimits.delay(now, plan.wakeAt()));
         }
         if (pod != null) {
-            for (ProbeManager.Due due :
-                    probes.update(pod, seen, snapshot(), goal instanceof DesiredPodState.End, now)) {
-                ask(due.slot(), due.delay());
-            }
+            probes.update(pod, seen, snapshot(), stopping, now).forEach(probeRunner::schedule);
             writeStatus(pod, seen, goal, now);
             return this;
         }
@@ -329,40 +331,6 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             reportedIds = ids;
             parent.tell(new PodReport.Ids(uid, reportedIds));
         }
-    }
-
-    private void on(ProbeDue due) {
-        ObservedPodState seen = observed;
-        if (pod == null || seen == null || !probes.isWanted(due.slot(), isTerminating())) {
-            return;
-        }
-        if (due.left().isPositive()) {
-            ask(due.slot(), due.left());
-            return;
-        }
-        String address = seen.address(services.host().addresses().getFirst());
-        Container container = Pods.container(pod, due.slot().container()).orElse(null);
-        Probe probe = container == null ? null : due.slot().kind().of(container);
-        if (container != null && probe != null) {
-            getContext()
-                    .pipeToSelf(
-                            services.prober().probe(probe, container, due.slot().instanceId(), address),
-                            (answer, failure) -> new ProbeAnswered(
-                                    due.slot(),
-                                    failure == null ? answer : new ProbeAnswer.Unknown(Failures.text(failure))));
-        }
-    }
-
-    private void on(ProbeAnswered answered) {
-        if (pod == null || !probes.isWanted(answered.slot(), isTerminating())) {
-            return;
-        }
-        probes.answered(pod, answered.slot(), answered.answer(), events).ifPresent(due -> ask(due.slot(), due.delay()));
-    }
-
-    private void ask(ProbeManager.Slot slot, Duration delay) {
-        Duration first = DurationLimits.delay(delay);
-        timers.startSingleTimer(slot, new ProbeDue(slot, delay.minus(first)), first);
     }
 
     private boolean isTerminating() {

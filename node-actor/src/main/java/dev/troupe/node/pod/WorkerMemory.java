@@ -2,7 +2,10 @@ package dev.troupe.node.pod;
 
 import dev.troupe.node.plan.ActiveDeadline;
 import dev.troupe.node.plan.BackOffEntry;
+import dev.troupe.node.plan.DesiredPodState;
+import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodAction;
+import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.PodWorkerState.ImageState;
 import dev.troupe.node.plan.PodWorkerState.Retry;
@@ -65,6 +68,7 @@ final class WorkerMemory {
     private @Nullable String resizeFailure;
     private @Nullable Long generation;
     private boolean cleaned;
+    private @Nullable PodShutdown shutdown;
 
     PodWorkerState snapshot(Map<String, PodWorkerState.Verdict> verdicts) {
         Set<String> inFlight = new HashSet<>(executing);
@@ -84,7 +88,8 @@ final class WorkerMemory {
                 Map.copyOf(given),
                 unmet,
                 resizeFailure,
-                cleaned);
+                cleaned,
+                shutdown);
     }
 
     void begun(PodAction step) {
@@ -280,6 +285,19 @@ final class WorkerMemory {
         if (ended == null) {
             ended = PodWorkerState.Ended.evicted(message, true);
             events.warning(PodWorkerState.Ended.EVICTED, message);
+        }
+    }
+
+    void shutDown(PodShutdown order) {
+        shutdown = order;
+    }
+
+    /** Ends the pod if its machine shuts down and it is not to run again; one that ends anyway keeps its own reason. */
+    void endIfShutDown(@Nullable Pod pod, ObservedPodState observed, Instant now) {
+        if (shutdown != null
+                && shutdown.forGood()
+                && DesiredPodState.of(pod, observed, snapshot(Map.of()), 0, now) instanceof DesiredPodState.Run) {
+            ended = PodShutdown.TERMINATED;
         }
     }
 

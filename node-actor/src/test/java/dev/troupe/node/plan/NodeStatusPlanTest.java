@@ -42,7 +42,8 @@ class NodeStatusPlanTest {
                 runtime,
                 NodeFacts.Pressure.NONE,
                 storage,
-                List.of());
+                List.of(),
+                false);
     }
 
     @Test

@@ -165,7 +165,8 @@ final class Scene {
                 given,
                 unmet,
                 resizeFailure,
-                cleaned);
+                cleaned,
+                null);
     }
 
     Plan plan() {
