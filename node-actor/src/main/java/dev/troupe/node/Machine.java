@@ -5,6 +5,7 @@ import dev.troupe.node.plan.EvictionRanking;
 import dev.troupe.node.plan.NodeFacts;
 import dev.troupe.node.plan.NodeStatusPlan;
 import dev.troupe.node.port.RuntimeStatus;
+import dev.troupe.node.usage.ControlGroupReader;
 import dev.troupe.protocol.volume.VolumeManager;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +81,6 @@ final class Machine {
         try {
             Files.createDirectories(settings.paths().state());
             FileStore disk = Files.getFileStore(settings.paths().state());
-            long memory = settings.memoryBytes() > 0 ? settings.memoryBytes() : meminfo("MemTotal");
             return new NodeFacts(
                     settings.name(),
                     settings.name(),
@@ -90,7 +90,7 @@ final class Machine {
                     settings.milliCpu() > 0
                             ? settings.milliCpu()
                             : Runtime.getRuntime().availableProcessors() * 1000L,
-                    memory,
+                    memoryBytes(),
                     disk.getTotalSpace(),
                     settings.maxPods(),
                     settings.reservedMilliCpu(),
@@ -159,7 +159,22 @@ final class Machine {
     private Optional<EvictionRanking.Shortage> memoryShortage() {
         return settings.storage()
                 .memory()
-                .shortage(EvictionRanking.MEMORY, meminfo("MemAvailable"), meminfo("MemTotal"));
+                .shortage(EvictionRanking.MEMORY, meminfo("MemAvailable"), meminfo("MemTotal"))
+                .or(this::allocatableMemoryShortage);
+    }
+
+    /** With reserved memory, the pods reach their common limit while the machine still has some. */
+    private Optional<EvictionRanking.Shortage> allocatableMemoryShortage() {
+        if (settings.reservedMemoryBytes() <= 0 || settings.cgroupRoot().isEmpty()) {
+            return Optional.empty();
+        }
+        long limit = memoryBytes() - settings.reservedMemoryBytes();
+        long used = new ControlGroupReader(settings.cgroupMount()).workingSetBytes(settings.cgroupRoot());
+        return settings.storage().memory().shortage(EvictionRanking.MEMORY, Math.max(0, limit - used), limit);
+    }
+
+    private long memoryBytes() {
+        return settings.memoryBytes() > 0 ? settings.memoryBytes() : meminfo("MemTotal");
     }
 
     private Optional<EvictionRanking.Shortage> pidShortage() {

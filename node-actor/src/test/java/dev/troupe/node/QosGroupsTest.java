@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.node.adapter.simulated.Behaviour;
 import dev.troupe.node.pod.QosCgroups;
+import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.PodBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,12 +81,31 @@ class QosGroupsTest {
         assertThat(memory).hasContent("4500");
     }
 
+    @Test
+    void memoryIsScarceWhenThePodsNearTheirCommonLimit() throws IOException {
+        file("cgroup.controllers", "cpu memory");
+        file("t/node-1/memory.stat", "inactive_file 0");
+        file("proc/meminfo", "MemTotal: 4194304 kB\nMemAvailable: 1048576 kB\n");
+        Machine machine = new Machine(
+                AgentHarness.settings(folder, settings("1Gi")),
+                new AgentHarness.FakeVolumes(),
+                new ManualClock(),
+                folder.resolve("cgroup/proc"));
+
+        file("t/node-1/memory.current", Long.toString(2L << 30));
+        assertThat(machine.pressures()).isEmpty();
+
+        file("t/node-1/memory.current", Long.toString((3L << 30) - (50 << 20)));
+        assertThat(machine.pressures()).containsExactly("MemoryPressure");
+    }
+
     private AgentHarness agent(String reserved) {
-        return new AgentHarness(
-                folder,
-                Behaviour.IMMEDIATE,
-                "cgroup-root = /t, reserved.memory = \"%s\", cgroup-mount = \"%s\""
-                        .formatted(reserved, folder.resolve("cgroup")));
+        return new AgentHarness(folder, Behaviour.IMMEDIATE, settings(reserved));
+    }
+
+    private String settings(String reserved) {
+        return "cgroup-root = /t, reserved.memory = \"%s\", cgroup-mount = \"%s\""
+                .formatted(reserved, folder.resolve("cgroup"));
     }
 
     private static void runPods(AgentHarness harness) {
