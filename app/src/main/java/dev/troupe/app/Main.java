@@ -83,7 +83,7 @@ public sealed class Main implements Runnable {
     public static final class Complete extends Main {}
 
     /** Commands that work for a node, with their output in a log file. */
-    private static final Set<String> LOGGING = Set.of("node-run", "restore-run", "train-run");
+    private static final Set<String> LOGGING = Set.of("node-run", "node-shutdown", "restore-run", "train-run");
 
     private Main() {}
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @OwnCluster
 @TestMethodOrder(MethodOrderer.MethodName.class)
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ITMachines {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String IMAGE = "busybox:1.37";

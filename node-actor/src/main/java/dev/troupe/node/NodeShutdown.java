@@ -32,6 +32,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Leads a node's pods through the shutdown of their machine.
@@ -45,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * counts as away, and nothing waits for it again.
  */
 final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeShutdown.class);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration API_WAIT = Duration.ofSeconds(5);
 
@@ -132,7 +135,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
 
     private Behavior<Command> on(Listed listed) {
         if (listed.failure() != null) {
-            getContext().getLog().warn("cannot list the containers: {}", Failures.text(listed.failure()));
+            LOG.warn("cannot list the containers: {}", Failures.text(listed.failure()));
         }
         Set<String> running = listed.containers() == null ? orders.keySet() : runningPods(listed.containers());
         Instant now = parts.clock().instant();
@@ -142,7 +145,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
             return this;
         }
         if (!complete) {
-            getContext().getLog().warn("the shutdown goes on, although {}", missing());
+            LOG.warn("the shutdown goes on, although {}", missing());
         }
         switch (stage) {
             case ANNOUNCING -> {
@@ -206,7 +209,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
                 agent.tell(new NodeAgent.StopPod(uid, order));
             }
         }
-        getContext().getLog().info("stopping the {} pods until {}", criticalTurn ? "critical" : "ordinary", deadline);
+        LOG.info("stopping the {} pods until {}", criticalTurn ? "critical" : "ordinary", deadline);
         stage = Stage.STOPPING;
         limit = deadline.plus(KILL_WAIT);
     }
@@ -256,7 +259,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
             try {
                 pods.put(object.header().uid(), Json.as(object.tree(), Pod.class));
             } catch (RuntimeException e) {
-                getContext().getLog().warn("cannot read {}: {}", object, Failures.text(e));
+                LOG.warn("cannot read {}: {}", object, Failures.text(e));
             }
         }
         return pods;

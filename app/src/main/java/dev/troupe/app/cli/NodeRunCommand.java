@@ -5,6 +5,7 @@ import dev.troupe.app.logging.NodeLogEncoder;
 import dev.troupe.app.node.NodeFile;
 import dev.troupe.app.node.NodeServer;
 import dev.troupe.app.tracing.TracingSettings;
+import dev.troupe.node.adapter.NodeCgroup;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
@@ -34,6 +35,8 @@ public final class NodeRunCommand implements Callable<Integer> {
         try {
             NodeLogEncoder.configure(config);
             TracingSettings.apply(config);
+            NodeCgroup.joinUnlessManaged(
+                    Path.of(config.getString("troupe.node.cgroup-mount")), config.getString("troupe.node.cgroup-root"));
             NodeServer.run(config);
         } catch (Throwable failure) {
             // Threads of parts that did start would keep the JVM alive without a node.

@@ -6,6 +6,7 @@ import dev.troupe.app.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.ControlGroups;
+import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.storage.adapter.LinuxStorage;
@@ -83,6 +84,9 @@ public final class Reset {
         }
         LinuxStorage.release(layout.pods());
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
+        if (Files.exists(containerd)) {
+            ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));
+        }
     }
 
     /** Stops and removes the files. What cannot be stopped keeps its files, so that the next attempt finds it. */

@@ -52,7 +52,7 @@ final class NodeConfiguration {
 
     /** The control group of all nodes' own processes and of their database. */
     static String nodesCgroup(ClusterState cluster) {
-        return cgroupRoot(cluster) + "-nodes";
+        return NodeCgroup.beside(cgroupRoot(cluster));
     }
 
     /** Gives a process of the cluster's own, and all that it starts, more weight than pods have. */

@@ -29,6 +29,26 @@ public final class NodeCgroup {
     private final Path mount;
     private final String name;
 
+    /** The group beside this root of the pods' groups. */
+    public static String beside(String podsRoot) {
+        return podsRoot + "-nodes";
+    }
+
+    /**
+     * Moves this JVM into the group beside the pods' root, if the host has cgroup v1 and nobody has given the JVM a group
+     * for the CPU. systemd does not where it runs in a container.
+     */
+    public static void joinUnlessManaged(Path mount, String podsRoot) throws IOException {
+        if (!podsRoot.isEmpty() && isUnmanaged(Files.readAllLines(Path.of("/proc/self/cgroup")))) {
+            new NodeCgroup(mount, beside(podsRoot)).add(ProcessHandle.current());
+        }
+    }
+
+    /** @param groups the lines of /proc/PID/cgroup */
+    static boolean isUnmanaged(List<String> groups) {
+        return groups.stream().anyMatch(line -> line.matches("\\d+:(\\w+,)*cpu(,\\w+)*:/"));
+    }
+
     /**
      * @param mount where the cgroup file systems are, usually /sys/fs/cgroup
      * @param path as {@code /troupe-1-nodes}

@@ -13,6 +13,15 @@ class ITNodeCgroup {
     private static final Path MOUNT = Path.of("/sys/fs/cgroup");
 
     @Test
+    void aProcessThatHasAGroupForTheCpuStaysInIt() {
+        assertThat(NodeCgroup.isUnmanaged(List.of("4:cpu,cpuacct:/", "1:name=systemd:/troupe.service")))
+                .isTrue();
+        assertThat(NodeCgroup.isUnmanaged(List.of("4:cpu,cpuacct:/troupe.service", "3:cpuset:/")))
+                .isFalse();
+        assertThat(NodeCgroup.isUnmanaged(List.of("0::/"))).isFalse();
+    }
+
+    @Test
     void aProcessAndItsChildrenGetFiveTimesTheUsualWeight() throws Exception {
         String name = "troupe-test-" + ProcessHandle.current().pid() + "-nodes";
         boolean unified = Files.exists(MOUNT.resolve("cgroup.controllers"));

@@ -13,6 +13,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -216,15 +218,21 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         return new ResourceKey(Resources.ENDPOINTS, service.namespace(), service.name());
     }
 
+    /** The last control node serves the API to its pods also while they end because its machine shuts down. */
     private List<String> controlNodes() {
+        List<String> ready = controlNodes(node -> Conditions.isTrue(node, "Ready"));
+        return ready.isEmpty() ? controlNodes(ShutdownNotice::isOn) : ready;
+    }
+
+    private List<String> controlNodes(Predicate<JsonNode> serving) {
         Set<String> addresses = new TreeSet<>();
         for (StoredObject node : parts.feed()
                 .list(FeedFilter.of(Resources.NODES)
                         .matching(n -> n.header().labels().containsKey(CONTROL_LABEL)))
                 .objects()) {
-            boolean ready = Conditions.isTrue(node.tree(), "Ready");
+            boolean serves = serving.test(node.tree());
             for (JsonNode address : node.tree().path("status").path("addresses")) {
-                if (ready && Json.text(address, "type").equals("InternalIP")) {
+                if (serves && Json.text(address, "type").equals("InternalIP")) {
                     addresses.add(Json.text(address, "address"));
                 }
             }

@@ -65,6 +65,31 @@ final class EndpointsControllerTest {
     }
 
     @Test
+    void aControlNodeThatShutsDownServesTheApiUntilAnotherIsReady() {
+        String node = """
+                {"apiVersion": "v1", "kind": "Node",
+                 "metadata": {"name": "%s", "labels": {"node-role.kubernetes.io/control-plane": ""}},
+                 "status": {"addresses": [{"type": "InternalIP", "address": "%s"}],
+                            "conditions": [{"type": "Ready", "status": "%s", "message": "%s"}]}}""";
+        create("""
+                {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "default", "name": "kubernetes"},
+                 "spec": {"type": "ClusterIP", "ports": [{"name": "https", "port": 443, "protocol": "TCP"}]}}""");
+        create(node.formatted("one", "192.0.2.1", "False", "node is shutting down"));
+        keep();
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(apiAddresses()).containsExactly("192.0.2.1"));
+
+        create(node.formatted("two", "192.0.2.2", "True", ""));
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(apiAddresses()).containsExactly("192.0.2.2"));
+    }
+
+    private List<String> apiAddresses() {
+        return cluster.find(new ResourceKey("endpoints", "default", "kubernetes"))
+                .map(endpoints -> endpoints.tree().findValuesAsText("ip"))
+                .orElse(List.of());
+    }
+
+    @Test
     void slicesThatAreNoServicesDisturbNothing() {
         create("""
                 {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
