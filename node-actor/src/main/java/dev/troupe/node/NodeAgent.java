@@ -2,7 +2,6 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.EvictionRanking;
 import dev.troupe.node.plan.NodeFacts;
 import dev.troupe.node.plan.PodShutdown;
@@ -65,7 +64,6 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private final Map<String, Set<String>> lastSeen = new HashMap<>();
     private final AgentSubscriptions subscriptions;
     private Set<String> leftovers = Set.of();
-    private final LogRotation logRotation;
     private @Nullable NodeAgentDependencies services;
     private @Nullable ActorRef<NodeRegistration.Command> registration;
     private boolean synced;
@@ -139,10 +137,6 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         this.subscriptions = new AgentSubscriptions(parts);
         this.machine = new Machine(parts.settings(), parts.volumes(), parts.clock(), Path.of("/proc"));
         this.admitted = new AllocatedPods(parts.settings(), parts.feed(), machine::pressures);
-        this.logRotation = new LogRotation(
-                parts.runtime(),
-                parts.settings().logMaxBytes(),
-                parts.settings().logMaxFiles());
         this.workers = new PodWorkers(context, context.messageAdapter(PodReport.class, FromWorker::new), parts.clock());
         start();
     }
@@ -395,8 +389,6 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         }
         lastSeen.clear();
         lastSeen.putAll(seen);
-        parts.blocking()
-                .execute(() -> listing.rotateLogs(
-                        logRotation, parts.settings().paths(), parts.clock().instant()));
+        services().rotateLogs().accept(listing);
     }
 }

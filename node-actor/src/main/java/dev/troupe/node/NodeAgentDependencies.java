@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.Confinement;
 import dev.troupe.node.plan.DnsPlan;
 import dev.troupe.node.plan.NodeContext;
@@ -19,6 +20,7 @@ import dev.troupe.protocol.network.ResolvConf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * The dependencies of an agent that need its machine and runtime.
@@ -27,9 +29,14 @@ import java.nio.file.Path;
  * @param pods the dependencies of the workers
  * @param fence decides whether exclusive pods may run
  * @param qosGroups to be updated when the node's pods have changed
+ * @param rotateLogs rotates the large logs of the listed containers, and returns at once
  */
 record NodeAgentDependencies(
-        NodeContext node, PodWorkerDependencies pods, ExclusivePodFence fence, QosGroupUpdater qosGroups) {
+        NodeContext node,
+        PodWorkerDependencies pods,
+        ExclusivePodFence fence,
+        QosGroupUpdater qosGroups,
+        Consumer<RuntimeListing> rotateLogs) {
 
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
@@ -78,7 +85,15 @@ record NodeAgentDependencies(
                 parts.clock());
         QosGroupUpdater qosGroups =
                 new QosGroupUpdater(settings, facts.memoryBytes(), admitted::burstableMilliCpu, parts.blocking());
-        return new NodeAgentDependencies(node, pods, fence, qosGroups);
+        return new NodeAgentDependencies(node, pods, fence, qosGroups, logRotation(parts));
+    }
+
+    private static Consumer<RuntimeListing> logRotation(NodeAgent.Parts parts) {
+        NodeAgentSettings settings = parts.settings();
+        LogRotation rotation = new LogRotation(parts.runtime(), settings.logMaxBytes(), settings.logMaxFiles());
+        return listing -> parts.blocking()
+                .execute(() -> listing.rotateLogs(
+                        rotation, settings.paths(), parts.clock().instant()));
     }
 
     private static String readIfThere(Path file) {
