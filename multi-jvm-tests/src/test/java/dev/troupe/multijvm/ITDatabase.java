@@ -38,6 +38,8 @@ class ITDatabase {
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
+    private static final String LOCKS =
+            "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND mode = 'ShareLock' AND granted";
     private static final int REPLICAS = 3;
 
     /** A node whose lease was not renewed for four and a half seconds is lost; it is renewed each second. */
@@ -276,13 +278,17 @@ class ITDatabase {
         assertThat(writers.refused().keySet()).isSubsetOf(503, 504);
         everybodySaw("moved", writers.acknowledged());
         assertThat(processes()).isEqualTo(processes);
-        awaitTrue(
-                "every member holds its lock at the new primary",
-                () -> standby.number(
-                                "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND mode = 'ShareLock' AND granted")
-                        == NODES.size());
+        awaitTrue("every member holds its lock at the new primary", () -> standby.number(LOCKS) == NODES.size());
         CommandLineOfTroupe.Said verified = new CommandLineOfTroupe(cluster.directory()).attempt("replay", "--verify");
         assertThat(verified.err()).endsWith("no differences\n");
         assertThat(verified.exitCode()).isZero();
+    }
+
+    /** The server has the usual keepalives, with which it would notice that after two hours. */
+    @Test
+    @Order(6)
+    void theLockOfANodeThatLostItsPowerIsReleased() {
+        cluster.node(NODES.getLast()).kill();
+        awaitTrue("the release of its lock", () -> standby.number(LOCKS) < NODES.size());
     }
 }

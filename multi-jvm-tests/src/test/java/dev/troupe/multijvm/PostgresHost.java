@@ -109,9 +109,6 @@ final class PostgresHost implements AutoCloseable {
                 "unix_socket_directories=",
                 "wal_keep_size=256MB",
                 "log_statement=ddl",
-                "tcp_keepalives_idle=3",
-                "tcp_keepalives_interval=1",
-                "tcp_keepalives_count=3",
                 "wal_sender_timeout=5s",
                 "wal_receiver_timeout=5s",
                 "wal_retrieve_retry_interval=500ms"));

@@ -12,9 +12,11 @@ import dev.troupe.persistence.feed.JournalFeed;
 import dev.troupe.persistence.feed.RevisionListener;
 import dev.troupe.persistence.history.CompactionTimer;
 import dev.troupe.persistence.history.JournalHistory;
+import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.SecretSweeper;
 import dev.troupe.persistence.history.SequenceRepair;
 import dev.troupe.persistence.journal.CommittedRow;
+import dev.troupe.persistence.journal.Continuity;
 import dev.troupe.persistence.journal.DirectJournal;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.JournalWriter;
@@ -79,12 +81,17 @@ public final class Persistence implements Extension {
         this.reader = new JournalReader(database, cipher);
         new SequenceRepair(database, reader, cipher).run();
         LatestEntries lastRows = new LatestEntries();
-        this.feed = new JournalFeed(reader, lastRows, settings.feed(), readers);
+        Continuity continuity = new Continuity(reader, era -> restart(system, era));
+        this.feed = new JournalFeed(reader, lastRows, continuity, settings.feed(), readers);
         feed.start(settings.loadRows());
-        this.heads = new RevisionListener(database, feed, cipher);
+        this.heads = new RevisionListener(database, feed, cipher, continuity);
         this.peers = new FeedPeers(system, feed, settings.feed().pushMaxBytes());
         this.writer = new JournalWriter(
-                database, cipher, settings.maxBatchRows(), (rows, stored) -> committed(lastRows, rows, stored));
+                database,
+                cipher,
+                continuity,
+                settings.maxBatchRows(),
+                (rows, stored) -> committed(lastRows, rows, stored));
         this.recovery = new Recovery(
                 lastRows,
                 feed::catchUp,
@@ -185,6 +192,12 @@ public final class Persistence implements Extension {
         feed.committedHere(rows);
         peers.push(stored);
         secrets.committed(rows);
+    }
+
+    /** Ends as a node that was removed from its cluster, so that its supervisor starts it again. */
+    private void restart(ActorSystem<?> system, long era) throws SQLException {
+        Restoration.endEra(database, era);
+        CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
     }
 
     private void close() {

@@ -101,7 +101,7 @@ public final class Database implements AutoCloseable {
      */
     public Connection lasting() throws SQLException {
         try {
-            return source().getConnection();
+            return SessionSettings.apply(source().getConnection());
         } catch (SQLException e) {
             outage.noticed(e);
             throw e;
@@ -110,7 +110,7 @@ public final class Database implements AutoCloseable {
 
     /** A connection outside the pool for operations that may take hours. */
     public Connection patient() throws SQLException {
-        return open.opened(source(LONG_WORK_SECONDS).getConnection());
+        return open.opened(SessionSettings.apply(source(LONG_WORK_SECONDS).getConnection()));
     }
 
     /** The log of outages, which knows whether the database is unreachable. */

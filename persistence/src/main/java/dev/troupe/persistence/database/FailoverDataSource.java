@@ -20,12 +20,12 @@ final class FailoverDataSource implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return open.opened(current.get().getConnection());
+        return open.opened(SessionSettings.apply(current.get().getConnection()));
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return open.opened(current.get().getConnection(user, password));
+        return open.opened(SessionSettings.apply(current.get().getConnection(user, password)));
     }
 
     @Override

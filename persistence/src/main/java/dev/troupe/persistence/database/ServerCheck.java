@@ -4,12 +4,16 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether a server can store a cluster's journal. Runs before anything is written, since problems would appear
  * late otherwise, for example as two clusters on one database.
  */
 final class ServerCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerCheck.class);
+
     /** The oldest major version that the tests run against. */
     static final int OLDEST = 14;
 
@@ -30,6 +34,11 @@ final class ServerCheck {
     static void run(Source source) throws SQLException {
         try (Connection one = source.open()) {
             requireVersion(number(one, "SELECT current_setting('server_version_num')::int"), version(one));
+            if (number(one, "SELECT current_setting('fsync')::bool::int") == 0) {
+                LOG.warn(
+                        "the database runs with fsync=off: if its machine fails, acknowledged writes or the whole cluster"
+                                + " can be lost");
+            }
             try (Connection other = source.open()) {
                 if (isShared(one, other)) {
                     throw new UnsuitableServer("a connection pool in front of the database assigns each transaction to"

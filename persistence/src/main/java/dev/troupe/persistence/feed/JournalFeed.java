@@ -2,6 +2,7 @@ package dev.troupe.persistence.feed;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.journal.CommittedRow;
+import dev.troupe.persistence.journal.Continuity;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.LatestEntries;
 import dev.troupe.persistence.journal.Parts;
@@ -46,6 +47,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     private final RevisionSequencer sequencer = new RevisionSequencer();
     private final LatestEntries lastRows;
     private final JournalReader reader;
+    private final Continuity continuity;
     private final Executor readers;
     private final RevisionReader heads;
     private final long patienceNanos;
@@ -65,12 +67,19 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
 
     /**
      * @param lastRows is updated with every received row
+     * @param continuity is told what was committed
      * @param readers runs queries
      */
-    public JournalFeed(JournalReader reader, LatestEntries lastRows, FeedSettings settings, Executor readers) {
+    public JournalFeed(
+            JournalReader reader,
+            LatestEntries lastRows,
+            Continuity continuity,
+            FeedSettings settings,
+            Executor readers) {
         this.view = new FeedView(settings.windowRows(), settings.windowBytes());
         this.lastRows = lastRows;
         this.reader = reader;
+        this.continuity = continuity;
         this.readers = readers;
         this.heads = new RevisionReader(reader, readers);
         this.patienceNanos = settings.holePatience().toNanos();
@@ -126,11 +135,13 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
 
     /** Received revisions need no announcement any more. */
     private void known(List<CommittedRow> rows) {
+        continuity.committed(rows.getLast());
         announced.accumulateAndGet(rows.getLast().revision(), Math::max);
     }
 
     /** Everything up to this revision is known to be committed; its rows may still arrive. */
     public void announce(long head) {
+        continuity.committed(head);
         if (head > announced.getAndAccumulate(head, Math::max)) {
             tasks.add(() -> sequencer.announce(head));
         }
@@ -248,6 +259,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         if (next.isEmpty()) {
             return;
         }
+        continuity.committed(next.getLast());
         List<TraceSpan> spans = Tracing.isOn() ? spans(next) : List.of();
         FeedView.Applied applied = view.apply(next);
         for (FeedView.Delivery delivery : applied.deliveries()) {
@@ -267,7 +279,8 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     }
 
     private void lookForHole() {
-        if (!sequencer.isBehind()) {
+        // This node restarts instead of following the journal into another era.
+        if (!sequencer.isBehind() || !continuity.isInEra(sequencer.holeEnd())) {
             holeAt = NO_HOLE;
             return;
         }

@@ -2,6 +2,7 @@ package dev.troupe.persistence.feed;
 
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.journal.Continuity;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.protocol.time.BackOff;
 import java.sql.Connection;
@@ -15,7 +16,7 @@ import org.postgresql.PGNotification;
 
 /**
  * Receives the heads that commits announce, and the revisions up to which the journal was compacted. After a reconnect
- * it reads the head first, since notifications were lost meanwhile.
+ * it checks that the database has lost nothing, and reads the head, since notifications were lost meanwhile.
  */
 public final class RevisionListener implements AutoCloseable {
     /** The channel with the revisions up to which the journal was compacted. */
@@ -38,15 +39,17 @@ public final class RevisionListener implements AutoCloseable {
     private final Database database;
     private final JournalFeed feed;
     private final RowCipher cipher;
+    private final Continuity continuity;
     private final Thread thread;
     private volatile boolean open = true;
     private volatile boolean connected;
     private volatile @Nullable Connection current;
 
-    public RevisionListener(Database database, JournalFeed feed, RowCipher cipher) {
+    public RevisionListener(Database database, JournalFeed feed, RowCipher cipher, Continuity continuity) {
         this.database = database;
         this.feed = feed;
         this.cipher = cipher;
+        this.continuity = continuity;
         this.thread = Thread.ofPlatform().daemon().name("troupe-heads").start(this::run);
     }
 
@@ -76,6 +79,7 @@ public final class RevisionListener implements AutoCloseable {
                     statement.execute("LISTEN " + COMPACTED);
                     statement.execute("LISTEN " + KEYS);
                 }
+                continuity.require(connection);
                 cipher.reload();
                 feed.compacted(JournalReader.floor(connection));
                 feed.announce(JournalReader.head(connection));
@@ -87,6 +91,9 @@ public final class RevisionListener implements AutoCloseable {
                 if (open) {
                     database.outage().noticed(e);
                 }
+            }
+            if (connected) {
+                continuity.disconnected();
             }
             connected = false;
             LockSupport.parkNanos(pause.toNanos());
@@ -114,6 +121,9 @@ public final class RevisionListener implements AutoCloseable {
                 } else {
                     head = Math.max(head, revision);
                 }
+            }
+            if (head > 0 && !continuity.isInEra(head)) {
+                continuity.require(connection);
             }
             feed.announce(head);
             LockSupport.parkNanos(READ_INTERVAL.toNanos());

@@ -2,6 +2,7 @@ package dev.troupe.persistence.history;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.database.SessionSettings;
 import dev.troupe.persistence.feed.RevisionListener;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Parts;
@@ -11,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
@@ -27,6 +29,9 @@ import java.util.function.IntSupplier;
 final class Compactor {
     /** An arbitrary number that nothing else uses in this database. */
     private static final long LOCK = 0x54524F555046L;
+
+    /** The lock of a node that has failed is released after this time. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
     private static final int RETRY_AFTER_SECONDS = 5;
     private static final long LONGEST_YIELD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -57,7 +62,7 @@ final class Compactor {
      * @throws ApiException 429 while another node or thread compacts
      */
     CompactionResult compact(long revision) throws SQLException {
-        try (Connection connection = database.dedicated()) {
+        try (Connection connection = SessionSettings.endAfterSilence(database.dedicated(), MAX_SILENCE)) {
             if (!lock(connection)) {
                 throw ApiException.tooManyRequests("the journal is being compacted already", RETRY_AFTER_SECONDS);
             }

@@ -1,5 +1,7 @@
 package dev.troupe.persistence.history;
 
+import static dev.troupe.persistence.journal.Continuity.ERA;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -9,6 +11,7 @@ import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.encryption.KeyEncryptionKey;
 import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.journal.JournalLock;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.file.DurableFiles;
@@ -36,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  * era of revisions: clients may have seen revisions after the backup, which must not be reused for other changes.
  */
 public final class Restoration {
-    /** The size of an era; no cluster writes so many rows between a backup and its restoration. */
-    static final long ERA = 1_000_000_000_000L;
-
     /** The persistence id of the rows that start an era. */
     static final String MARKER = "troupe-restoration";
 
@@ -117,6 +117,25 @@ public final class Restoration {
         }
     }
 
+    /**
+     * Starts the next era in a database that went back in time under running nodes, unless another node has done that, and
+     * announces it to all nodes.
+     *
+     * @param era the one of which clients may know more revisions than the database
+     */
+    public static void endEra(Database database, long era) throws SQLException {
+        try (Connection connection = database.dedicated()) {
+            JournalLock.begin(connection);
+            long head = JournalReader.head(connection);
+            long begins = (era + 1) * ERA;
+            if (head < begins) {
+                mark(connection, head, begins);
+            }
+            execute(connection, "NOTIFY troupe_head, '" + Math.max(head, begins) + "'");
+            connection.commit();
+        }
+    }
+
     /** Work on a database whose cluster does not run. */
     @FunctionalInterface
     private interface Work {
@@ -168,7 +187,10 @@ public final class Restoration {
             execute(connection, "SELECT troupe_find_live_objects()");
             execute(connection, "ALTER TABLE event_journal ENABLE TRIGGER keep_live_objects");
             long begins = (Math.max(reader.head(), present) / ERA + 1) * ERA;
-            mark(connection, reader.compacted(), head, begins);
+            mark(connection, head, begins);
+            execute(
+                    connection,
+                    "UPDATE troupe_history SET compacted = " + reader.compacted() + ", swept = " + reader.compacted());
             List<String> erased = moment == null ? List.of() : past.deleteErased(begins);
             connection.commit();
             execute(connection, "ANALYZE event_journal");
@@ -227,8 +249,8 @@ public final class Restoration {
         return rows;
     }
 
-    /** Writes the row from which the following revisions are counted, and updates the history tables. */
-    private static void mark(Connection connection, long compacted, long head, long begins) throws SQLException {
+    /** Writes the row from which the following revisions are counted. */
+    private static void mark(Connection connection, long head, long begins) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             bind(insert, begins, MARKER, begins / ERA, Instant.now());
             insert.setInt(8, BYTES_SERIALIZER);
@@ -237,7 +259,6 @@ public final class Restoration {
             insert.executeUpdate();
         }
         remember(connection, begins, head);
-        execute(connection, "UPDATE troupe_history SET compacted = " + compacted + ", swept = " + compacted);
     }
 
     /** Sets the columns of a row that the restoration itself writes, except its payload. */

@@ -2,6 +2,7 @@ package dev.troupe.persistence.journal;
 
 import dev.troupe.api.Failures;
 import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.database.SessionSettings;
 import dev.troupe.persistence.encryption.RowCipher;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -37,6 +38,10 @@ final class AppendTransaction implements AutoCloseable {
     /** SQLSTATE classes of errors in the rows, not of the database: invalid values, violated constraints. */
     private static final List<String> ROW_FAULTS = List.of("22", "23");
 
+    /** The server's settings can change while the connection is open. */
+    private static final String LOCK = JournalLock.TAKE + "; SELECT coalesce(max(ordering), 0), "
+            + SessionSettings.DURABLE + " FROM event_journal";
+
     private static final String INSERT = """
             WITH appended AS (
               INSERT INTO event_journal (ordering, persistence_id, sequence_number, writer, write_timestamp,
@@ -51,13 +56,15 @@ final class AppendTransaction implements AutoCloseable {
 
     private final Database database;
     private final RowCipher cipher;
+    private final Continuity continuity;
     private @Nullable Connection connection;
     private @Nullable PreparedStatement lock;
     private @Nullable PreparedStatement insert;
 
-    AppendTransaction(Database database, RowCipher cipher) {
+    AppendTransaction(Database database, RowCipher cipher, Continuity continuity) {
         this.database = database;
         this.cipher = cipher;
+        this.continuity = continuity;
     }
 
     /** The database refused a row of the batch; nothing of the batch is stored. */
@@ -104,7 +111,7 @@ final class AppendTransaction implements AutoCloseable {
         boolean committing = false;
         try {
             Connection open = connection();
-            execute(lock, open);
+            lock(open);
             Failpoints.holdingLock();
             PreparedStatement statement = bind(rows, open);
             committing = true;
@@ -144,18 +151,28 @@ final class AppendTransaction implements AutoCloseable {
             try (Statement statement = open.createStatement()) {
                 statement.execute("SET idle_in_transaction_session_timeout = " + MAX_PAUSE_MILLIS);
             }
+            continuity.require(open);
             open.setAutoCommit(false);
-            lock = open.prepareStatement(JournalLock.TAKE);
+            lock = open.prepareStatement(LOCK);
             insert = open.prepareStatement(INSERT);
         }
         return open;
     }
 
-    private static void execute(@Nullable PreparedStatement statement, Connection open) throws SQLException {
+    /** Takes the lock. If the head is not plausible, the next attempt has a new connection, which is checked. */
+    private void lock(Connection open) throws SQLException {
+        PreparedStatement statement = lock;
         if (statement == null) {
             throw new SQLException("no statement on " + open);
         }
         statement.execute();
+        statement.getMoreResults();
+        try (ResultSet result = statement.getResultSet()) {
+            result.next();
+            if (!continuity.allows(result.getLong(1))) {
+                throw new SQLException("its revision " + result.getLong(1) + " does not continue what this node knows");
+            }
+        }
     }
 
     private PreparedStatement bind(List<PendingRow> rows, Connection open) throws SQLException {

@@ -41,8 +41,9 @@ public final class JournalWriter implements AutoCloseable {
     /**
      * @param maxBatchRows the maximum number of rows in a transaction, unless a single job has more
      */
-    public JournalWriter(Database database, RowCipher cipher, int maxBatchRows, CommitListener listener) {
-        this.transaction = new AppendTransaction(database, cipher);
+    public JournalWriter(
+            Database database, RowCipher cipher, Continuity continuity, int maxBatchRows, CommitListener listener) {
+        this.transaction = new AppendTransaction(database, cipher, continuity);
         this.queue = new WriteBatches(maxBatchRows, BATCH_WAIT);
         this.listener = listener;
         this.thread = Thread.ofPlatform().daemon().name("troupe-journal").start(this::run);

@@ -1,6 +1,7 @@
 package dev.troupe.persistence.membership;
 
 import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.database.SessionSettings;
 import dev.troupe.protocol.time.BackOff;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Prevents two clusters on one database. Every member holds a shared advisory lock of the database; the founder of a
  * cluster must hold it exclusively, which is possible only while no member runs. The lock belongs to a connection, so
- * it is released when a member fails; nothing is written while members run.
+ * it is released when a member fails; nothing is written while members run. A machine that loses power closes no
+ * connection, so the server ends the session when keepalives or the member's queries stop.
  *
  * <p>A member that has lost its connection acquires the lock again when the database is back. If another cluster was
  * founded meanwhile, the number of the founding (its epoch) has increased, and the member must stop.
@@ -28,14 +30,18 @@ public final class ClusterFoundingLock implements AutoCloseable {
     /** An arbitrary number that nothing else uses in this database: "TRMEMBER" in ASCII. */
     private static final long LOCK = 0x54524D454D424552L;
 
-    /** The interval of checks of the idle connection, since the other end may fail without closing it. */
-    private static final int LIVENESS_MILLIS = 30_000;
+    /** Shorter than the time for which a node that starts tries to found a cluster. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+
+    /** A member sends this many queries in that time. They also detect a server that has failed. */
+    private static final int QUERIES = 6;
 
     /** Short enough to hold the lock again before somebody founds another cluster. */
     private static final BackOff RETRY = new BackOff(Duration.ofMillis(250), Duration.ofSeconds(5));
 
     private final Database database;
     private final Runnable superseded;
+    private final Duration maxSilence;
     private volatile boolean open = true;
     private volatile @Nullable Connection held;
     private volatile long epoch;
@@ -45,6 +51,12 @@ public final class ClusterFoundingLock implements AutoCloseable {
      * @param superseded runs once if another cluster was founded on this database: this node must stop
      */
     public ClusterFoundingLock(Database database, Runnable superseded) {
+        this(database, superseded, MAX_SILENCE);
+    }
+
+    /** @param maxSilence the server releases the lock of a member that has sent nothing for this time */
+    public ClusterFoundingLock(Database database, Runnable superseded, Duration maxSilence) {
+        this.maxSilence = maxSilence;
         this.database = database;
         this.superseded = superseded;
     }
@@ -71,7 +83,7 @@ public final class ClusterFoundingLock implements AutoCloseable {
                 return false;
             }
         }
-        Connection connection = database.lasting();
+        Connection connection = connect();
         try {
             if (answer(connection, "SELECT pg_try_advisory_lock(?)")) {
                 epoch = lastFounding(connection) + 1;
@@ -103,9 +115,13 @@ public final class ClusterFoundingLock implements AutoCloseable {
      */
     public void hold(long joinedEpoch) throws SQLException {
         epoch = joinedEpoch;
-        Connection connection = database.lasting();
+        Connection connection = connect();
         lock(connection, "SELECT pg_advisory_lock_shared(?)");
         keep(connection);
+    }
+
+    private Connection connect() throws SQLException {
+        return SessionSettings.endAfterSilence(database.lasting(), maxSilence);
     }
 
     private void keep(Connection connection) {
@@ -134,7 +150,7 @@ public final class ClusterFoundingLock implements AutoCloseable {
     private void watch(Connection connection) throws SQLException {
         PGConnection notifications = connection.unwrap(PGConnection.class);
         while (open) {
-            notifications.getNotifications(LIVENESS_MILLIS);
+            notifications.getNotifications(Math.toIntExact(maxSilence.toMillis() / QUERIES));
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SELECT 1");
             }
@@ -145,7 +161,7 @@ public final class ClusterFoundingLock implements AutoCloseable {
         for (int failures = 1; open; failures++) {
             LockSupport.parkNanos(RETRY.after(failures).toNanos());
             try {
-                Connection connection = database.lasting();
+                Connection connection = connect();
                 held = connection;
                 lock(connection, "SELECT pg_advisory_lock_shared(?)");
                 return connection;

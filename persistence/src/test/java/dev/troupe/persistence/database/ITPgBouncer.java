@@ -1,10 +1,13 @@
 package dev.troupe.persistence.database;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +16,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +107,27 @@ class ITPgBouncer {
         DatabaseAddress pooled = pool("session", 20, false);
         try (Database database = new Database(() -> pooled, TIMEOUT, 4)) {
             assertThatCode(() -> database.migrate(TIMEOUT)).doesNotThrowAnyException();
+        }
+    }
+
+    /** A suspended pool keeps the server's connections open and silent, as it does for a machine that has lost power. */
+    @Test
+    void theLockOfASilentMemberIsReleased() throws IOException, SQLException {
+        DatabaseAddress pooled = pool("session", 20, false);
+        String bouncer = Long.toString(bouncers.getFirst().pid());
+        try (Database direct = new Database(() -> server, TIMEOUT, 2);
+                Database database = new Database(() -> pooled, TIMEOUT, 2);
+                ClusterFoundingLock silent = new ClusterFoundingLock(database, () -> {}, Duration.ofSeconds(4));
+                ClusterFoundingLock next = new ClusterFoundingLock(direct, () -> {})) {
+            direct.migrate(TIMEOUT);
+            assertThat(silent.tryFound("silent")).isTrue();
+            assertThat(next.tryFound("next")).isFalse();
+            Subprocess.output("kill", "-STOP", bouncer);
+            try {
+                await().until(() -> next.tryFound("next"));
+            } finally {
+                Subprocess.output("kill", "-CONT", bouncer);
+            }
         }
     }
 }
