@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param resumed how often a watch ended or broke, and was resumed
  * @param indexes of Jobs that ran to their end
  * @param lives pods of StatefulSets that ran, with those that replaced others
+ * @param reused names that took a new object after a compaction and a restart
  * @param longestRecoveryMillis from a fault's end until every server reported all nodes Ready, and accepted a write
  * @param violations of rules that must always hold
  */
@@ -29,9 +30,10 @@ public record ChaosReport(
         int resumed,
         int indexes,
         int lives,
+        int reused,
         long longestRecoveryMillis,
         List<Violation> violations) {
-    static final ChaosReport NOTHING = new ChaosReport(Map.of(), 0, 0, 0, 0, 0, 0, 0, List.of());
+    static final ChaosReport NOTHING = new ChaosReport(Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, List.of());
 
     public ChaosReport {
         faults = Map.copyOf(faults);
@@ -52,6 +54,7 @@ public record ChaosReport(
                 resumed + more.resumed(),
                 indexes + more.indexes(),
                 lives + more.lives(),
+                reused + more.reused(),
                 Math.max(longestRecoveryMillis, more.longestRecoveryMillis()),
                 Stream.concat(violations.stream(), more.violations().stream()).toList());
     }
@@ -68,7 +71,7 @@ public record ChaosReport(
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .collect(Collectors.joining(" "));
         return ("faults=%d (%s) operations=%d unknown=%d events=%d watchesResumed=%d jobIndexes=%d statefulPods=%d"
-                        + " longestRecoveryMillis=%d violations=%d")
+                        + " reusedNames=%d longestRecoveryMillis=%d violations=%d")
                 .formatted(
                         faultCount(),
                         kinds,
@@ -78,6 +81,7 @@ public record ChaosReport(
                         resumed,
                         indexes,
                         lives,
+                        reused,
                         longestRecoveryMillis,
                         violations.size());
     }

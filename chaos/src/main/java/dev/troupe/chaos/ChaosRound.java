@@ -44,6 +44,7 @@ final class ChaosRound {
     private final Consumer<String> say;
     private final TestNamespace playground;
     private final RecordingPods recording;
+    private final NameTrial names;
     private final ConfigMaps objects;
     private final OperationHistory history = new OperationHistory();
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
@@ -57,6 +58,7 @@ final class ChaosRound {
         this.objects = new ConfigMaps("round-" + number);
         this.playground = new TestNamespace(cluster, objects);
         this.recording = new RecordingPods(cluster, objects.namespace());
+        this.names = new NameTrial(cluster, objects.namespace() + "-names");
     }
 
     OperationHistory history() {
@@ -67,6 +69,9 @@ final class ChaosRound {
     ChaosReport run(Faults deck, long end) throws InterruptedException {
         List<String> registers = playground.make(REGISTERS);
         recording.make();
+        long began = System.nanoTime();
+        names.make();
+        long namesNanos = System.nanoTime() - began; // not taken from the time for faults
         long from = playground.revision();
         List<WatchClient> followers = new ArrayList<>();
         for (int i = 0; i < FOLLOWERS; i++) {
@@ -78,7 +83,7 @@ final class ChaosRound {
         WidgetTrial widgets = new WidgetTrial(cluster, objects.namespace());
         clients.add(widgets.startClient(new Random(random.nextLong())));
         try {
-            breakAndMend(deck, end);
+            breakAndMend(deck, end + namesNanos);
         } finally {
             closeAll(clients);
         }
@@ -94,6 +99,10 @@ final class ChaosRound {
             closeAll(followers);
         }
         playground.remove();
+        if (violations.isEmpty()) {
+            say.accept("compaction, and a restart of all nodes");
+            violations.addAll(names.restartAndCheck(PATIENCE));
+        }
         return report(followers);
     }
 
@@ -108,6 +117,7 @@ final class ChaosRound {
                     "maker-" + i, cluster.connect(i), objects, history, new Random(random.nextLong())));
         }
         clients.add(Scaler.start(cluster.connect(0), playground.deployment(), new Random(random.nextLong())));
+        clients.add(names.startClient(new Random(random.nextLong())));
         return clients;
     }
 
@@ -171,6 +181,7 @@ final class ChaosRound {
                 followers.stream().mapToInt(WatchClient::timesResumed).sum(),
                 recording.ends(),
                 recording.lives().size(),
+                names.reused(),
                 longestRecoveryMillis,
                 violations);
     }

@@ -35,5 +35,6 @@ class ITChaos {
         assertThat(report.resumed()).isPositive();
         assertThat(report.indexes()).as("indexes of Jobs").isPositive();
         assertThat(report.lives()).as("pods of StatefulSets").isPositive();
+        assertThat(report.reused()).as("names that were used again").isPositive();
     }
 }

@@ -63,6 +63,12 @@ public final class ChaosCluster implements AutoCloseable {
         }
     }
 
+    /** Stops all nodes and the database, and starts them again; returns when the nodes are Ready. */
+    public void restart() {
+        cluster.down();
+        cluster.up(spec);
+    }
+
     /** The names of the nodes. */
     public List<String> nodeNames() {
         return cluster.nodes().stream().map(LocalCluster.NodeStatus::name).toList();
