@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,8 +140,8 @@ final class NodeProcess {
     void announceDown() {
         try {
             Files.createFile(directory.downFile(node.name()));
-        } catch (FileAlreadyExistsException before) {
-            // An earlier attempt was interrupted.
+        } catch (FileAlreadyExistsException | NoSuchFileException before) {
+            // An earlier attempt was interrupted, perhaps after it had purged the node's folder.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
