@@ -204,7 +204,7 @@ class ITMachines {
     static void runsPods(Machine machine, String kubeconfig, String... nodes) {
         for (String node : nodes) {
             String pod = "on-" + node;
-            String overrides = "{\"spec\":{\"nodeName\":\"" + node + "\"}}";
+            String overrides = "{\"spec\":{\"terminationGracePeriodSeconds\":1,\"nodeName\":\"" + node + "\"}}";
             awaitOk(machine, kubeconfig, "delete", "pod", pod, "--ignore-not-found", "--now");
             awaitOk(
                     machine,
