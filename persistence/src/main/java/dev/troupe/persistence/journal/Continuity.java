@@ -126,25 +126,28 @@ public final class Continuity {
         return null;
     }
 
-    /** Compaction and other persistent actors delete rows, and deleted objects lose their content. */
+    /**
+     * Compaction and other persistent actors delete rows, deleted objects lose their content, and a repair changes
+     * sequence numbers.
+     */
     private boolean isStored(Connection connection, CommittedRow row) throws SQLException {
         List<JournalReader.Stored> found = reader.stored(connection, row.revision());
         if (found.isEmpty()) {
             return row.type() == null || row.revision() <= JournalReader.floor(connection);
         }
         Row stored = found.getFirst().row();
-        if (!stored.persistenceId().equals(row.persistenceId()) || stored.sequenceNumber() != row.sequenceNumber()) {
+        if (!stored.persistenceId().equals(row.persistenceId())) {
             return false;
         }
-        StoredObject object = row.object();
-        if (object == null
-                || row.type() == ChangeType.DELETED
-                || stored.manifest().equals(EntryCodec.ERASED)) {
-            return true;
-        }
         CommittedRow read = CommittedRow.of(stored);
+        StoredObject object = row.object();
         StoredObject other = read.object();
-        return read.type() == row.type() && other != null && Arrays.equals(other.body(), object.body());
+        if (read.type() != row.type() || object == null || other == null) {
+            return read.type() == row.type();
+        }
+        return row.type() == ChangeType.DELETED
+                || stored.manifest().equals(EntryCodec.ERASED)
+                || Arrays.equals(other.body(), object.body());
     }
 
     private static boolean isInRecovery(Connection connection) throws SQLException {
