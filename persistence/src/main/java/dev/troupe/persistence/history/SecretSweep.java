@@ -97,7 +97,11 @@ final class SecretSweep {
         return deleted.contains(persistenceId);
     }
 
-    /** @param rows revisions, and whether to remove their content */
+    /**
+     * Each row is a transaction of its own. Compaction locks rows in another order, so a larger one could deadlock with it.
+     *
+     * @param rows revisions, and whether to remove their content
+     */
     private void convert(Connection connection, Map<Long, Boolean> rows) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(UPDATE)) {
             for (Map.Entry<Long, Boolean> row : rows.entrySet()) {
@@ -107,11 +111,10 @@ final class SecretSweep {
                     update.setBytes(2, wanted.payload());
                     update.setLong(3, row.getKey());
                     update.setString(4, stored.manifest());
-                    update.addBatch();
+                    update.executeUpdate();
                     converted++;
                 }
             }
-            update.executeBatch();
         }
     }
 
