@@ -42,8 +42,8 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
-    /** How long a node that stops waits for its grace. Its lease ends soon after that. */
-    private static final long GRACE_WAIT_MILLIS = 4000;
+    /** How long a node that stops waits for its grace. It renews its lease meanwhile. */
+    private static final long GRACE_WAIT_MILLIS = 15_000;
 
     private final NodeAgent.Parts parts;
     private final ExclusivePodFence fence;
@@ -53,6 +53,10 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
     private final Cancellable shutdownTask;
     private final List<CompletableFuture<Done>> stopping = new ArrayList<>();
     private String grant = "";
+
+    /** A grant that was given up must never be used again: its removal may be committed although the feed lacks it. */
+    private String spent = "";
+
     private Instant steadySince;
     private long lapsedNanos;
 
@@ -133,10 +137,13 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
         }
         grant = seen;
         lapsedNanos = lapsed;
-        boolean over = !now.isBefore(steadySince.plus(STEADY));
+        if (!now.isBefore(steadySince.plus(STEADY))) {
+            spent = grant;
+        }
+        boolean over = grant.equals(spent);
         // The watchdog must give the grace up before the control plane does.
         fence.grace(over ? Duration.ZERO : RestartGrace.time(grant));
-        if (over && !grant.isEmpty()) {
+        if (over && valid && !grant.isEmpty()) {
             removeGrant(own, now);
         }
         if (valid) { // without a lease, events would probably be lost

@@ -50,7 +50,7 @@ final class PodWriter {
                 .put("namespace", pod.key().namespace())
                 .put("uid", pod.uid());
         if (stopAfter != null && !ExclusivePods.is(pod.object().view())) {
-            metadata.putObject("annotations").put(StopAfter.ANNOTATION, stopAfter.text());
+            ExclusivePods.mark(metadata.putObject("annotations"), stopAfter);
         }
         binding.putObject("target").put("apiVersion", "v1").put("kind", "Node").put("name", node);
         // The binding belongs to the trace of the pod's creation.

@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,13 +36,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaintEviction implements Reconciler<ResourceKey> {
     private static final String COMPONENT = "taint-eviction-controller";
+    private static final int UNAVAILABLE = 503;
     private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
     /** An eviction that is this late shows that the control plane was away, and the taint may be outdated. */
     private static final Duration LATE = Duration.ofSeconds(5);
 
-    /** The time that a node then gets to report. */
-    private static final Duration SECOND_CHANCE = Duration.ofSeconds(30);
+    /** The time that a node then gets to report; longer than the back-off of the writes that remove its taint. */
+    private static final Duration SECOND_CHANCE = Duration.ofSeconds(45);
 
     private final Controller.Context parts;
     private final ObjectWriter writer;
@@ -55,6 +55,9 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
 
     /** The new deadlines of late evictions. */
     private final Map<ResourceKey, Instant> postponed = new HashMap<>();
+
+    /** Pods of unreachable nodes whose last eviction has failed. */
+    private final Set<ResourceKey> failed = new HashSet<>();
 
     /** The NoExecute taints of a node, and when they were first seen. */
     private record Tainted(List<Taint> taints, Instant firstSeen) {}
@@ -131,6 +134,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         residents.remove(key);
         expiring.remove(key);
         postponed.remove(key);
+        failed.remove(key);
         String node = pod.header().nodeName();
         Set<ResourceKey> others = byNode.get(node);
         if (others != null && others.remove(key) && others.isEmpty()) {
@@ -157,16 +161,32 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         if (left.isPositive()) {
             return CompletableFuture.completedFuture(ReconcileResult.again(left));
         }
-        return evict(resident);
+        // After a failure the database may have been away, and with it the removal of the taint.
+        return failed.contains(key)
+                ? parts.feed().catchUp().thenApply(head -> ReconcileResult.again(SECOND_CHANCE))
+                : evict(resident);
+    }
+
+    @Override
+    public void reconciled(ResourceKey key, ReconcileResult result, Consumer<ResourceKey> queue) {
+        StoredObject pod = residents.get(key);
+        if (result.failed() && pod != null && isUnreachable(pod)) {
+            failed.add(key);
+        } else if (failed.remove(key) && expiring.contains(key)) {
+            postponed.put(key, parts.clock().instant().plus(SECOND_CHANCE));
+        }
+    }
+
+    private boolean isUnreachable(StoredObject pod) {
+        Tainted taints = tainted.get(pod.header().nodeName());
+        return taints != null
+                && taints.taints().stream().anyMatch(taint -> taint.key().equals(UNREACHABLE));
     }
 
     private Instant postponeIfLate(StoredObject pod, Instant deadline) {
         Instant now = parts.clock().instant();
         Instant due = Collections.max(List.of(deadline, postponed.getOrDefault(pod.key(), deadline)));
-        Tainted taints = Objects.requireNonNull(tainted.get(pod.header().nodeName()));
-        if (deadline.equals(Instant.MIN)
-                || due.plus(LATE).isAfter(now)
-                || taints.taints().stream().noneMatch(taint -> taint.key().equals(UNREACHABLE))) {
+        if (deadline.equals(Instant.MIN) || due.plus(LATE).isAfter(now) || !isUnreachable(pod)) {
             return due;
         }
         postponed.put(pod.key(), now.plus(SECOND_CHANCE));
@@ -192,7 +212,10 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
                 "Taint manager: deleting due to NoExecute taint",
                 parts.clock().instant());
         return writer.strategicStatus(pod.key(), patch)
-                .handle((written, refused) -> ReconcileResult.of(writer.delete(pod.key(), uid)))
+                .handle((written, refused) ->
+                        refused != null && ObjectWriter.refusal(refused).code() == UNAVAILABLE
+                                ? CompletableFuture.completedFuture(ReconcileResult.FAILED)
+                                : ReconcileResult.of(writer.delete(pod.key(), uid)))
                 .thenCompose(deleted -> deleted);
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.ReconcileLoop;
@@ -114,7 +115,21 @@ class TaintEvictionTest {
             clock.advance(Duration.ofSeconds(3));
             return cluster.existing(web).header().terminating();
         });
-        assertThat(clock.instant()).isAfterOrEqualTo(ManualClock.START.plusSeconds(30));
+        assertThat(clock.instant()).isAfterOrEqualTo(ManualClock.START.plusSeconds(45));
+    }
+
+    @Test
+    void aTaintThatCouldNotBeRemovedWhileWritesFailedGetsTimeToGo() {
+        AtomicBoolean refused = new AtomicBoolean();
+        ResourceKey web = cluster.create(tolerating("web", 0)).key();
+        cluster.refuse(request -> refused.getAndSet(true) ? null : ApiException.unavailable("the database is away", 1));
+        taint("node.kubernetes.io/unreachable");
+        await().untilTrue(refused);
+        await().until(() -> {
+            clock.advance(Duration.ofSeconds(3));
+            return cluster.existing(web).header().terminating();
+        });
+        assertThat(clock.instant()).isAfterOrEqualTo(ManualClock.START.plusSeconds(45));
     }
 
     @Test

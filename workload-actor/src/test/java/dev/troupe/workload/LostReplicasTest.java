@@ -91,10 +91,10 @@ class LostReplicasTest {
 
     @Test
     void replacementsThatAreLostTooDoNotMultiply() {
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < 4; round++) {
             alive().forEach(pod -> report(pod, true, false));
         }
-        assertThat(alive()).hasSize(6);
+        assertThat(alive()).hasSize(9);
     }
 
     @Test

@@ -101,16 +101,16 @@ public final class WorkerServer {
     private static void stopWith(
             ActorSystem<?> system, KubeletServer endpoint, WorkerLease renewals, ControlPlaneClient control) {
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-        shutdown.addTask(
-                CoordinatedShutdown.PhaseServiceUnbind(),
-                "worker",
-                () -> CompletableFuture.runAsync(renewals::close)
-                        .thenCompose(left -> endpoint.stop())
-                        .thenApply(stopped -> Done.getInstance()));
-        // In the phase between the two, the agent waits for its restart grace.
-        shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "control-plane-client", () -> {
-            control.close();
-            return CompletableFuture.completedFuture(Done.getInstance());
+        shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "worker", () -> {
+            renewals.announceStop();
+            return endpoint.stop().thenApply(stopped -> Done.getInstance());
         });
+        // In the phase between the two, the agent waits for its restart grace.
+        shutdown.addTask(
+                CoordinatedShutdown.PhaseServiceStop(),
+                "control-plane-client",
+                () -> CompletableFuture.runAsync(renewals::close)
+                        .thenRun(control::close)
+                        .thenApply(closed -> Done.getInstance()));
     }
 }

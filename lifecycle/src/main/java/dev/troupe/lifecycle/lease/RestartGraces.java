@@ -32,7 +32,7 @@ public final class RestartGraces {
     private static final Logger LOG = LoggerFactory.getLogger(RestartGraces.class);
 
     /** The time for workers to receive their grace from the last control node. */
-    private static final Executor AFTER_DELIVERY = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor AFTER_DELIVERY = CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS);
 
     private final Cluster cluster;
     private final Controller.Context context;

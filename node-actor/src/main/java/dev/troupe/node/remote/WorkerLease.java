@@ -11,9 +11,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,7 +40,7 @@ public final class WorkerLease implements AutoCloseable {
     private final Supplier<SSLContext> tls;
     private final Duration timeout;
     private final LongConsumer renewed;
-    private final Map<String, ControlNodeConnection> connections = new HashMap<>();
+    private final Map<String, ControlNodeConnection> connections = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("troupe-lease").factory());
     private int preferred;
@@ -163,16 +163,29 @@ public final class WorkerLease implements AutoCloseable {
         }
     }
 
-    /** Reports to the control nodes that this node stops in an orderly way. */
+    /** Reports that this node is about to stop, so that it gets a restart grace. The renewals go on. */
+    public void announceStop() {
+        timer.execute(this::reportStop);
+    }
+
+    private void reportStop() {
+        try {
+            List<String> all = servers.all();
+            ask(all.get(Math.floorMod(preferred, all.size())), "DELETE");
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.info("cannot report the stop of this node: {}", Failures.text(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ends the renewals, and reports to the control nodes that this node stops in an orderly way. */
     @Override
     public void close() {
         timer.shutdown();
         try {
             timer.awaitTermination(timeout.toMillis() * 2, TimeUnit.MILLISECONDS);
-            List<String> all = servers.all();
-            ask(all.get(Math.floorMod(preferred, all.size())), "DELETE");
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.info("cannot report the stop of this node: {}", Failures.text(e));
+            reportStop();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

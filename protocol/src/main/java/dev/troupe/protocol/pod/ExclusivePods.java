@@ -1,6 +1,7 @@
 package dev.troupe.protocol.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -12,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Pods that must never run twice at once, not even on partitioned nodes. One of two annotations marks them. Troupe sets
- * {@link StopAfter#ANNOTATION} on pods of StatefulSets, and on pods with a volume that only one node may have.
+ * Pods that must never run twice at once, not even on partitioned nodes. One of two annotations marks them. Troupe marks
+ * pods of StatefulSets, and pods with a volume that only one node may have.
  *
  * <p>A node that has no lease stops such a pod after its time, and the control plane replaces it then. A pod without a
  * time keeps running, and is replaced only on proof. Both sides use this class, and where one of them lacks a fact, it
@@ -56,6 +57,15 @@ public final class ExclusivePods {
                         .filter(node -> annotations(node.view()).has(NODE_ANNOTATION))
                         .isPresent();
         return askedTime(pod.view()).filter(time -> understood && PodMobility.of(pod, feed) == PodMobility.MOVABLE);
+    }
+
+    /** Marks a pod. For {@link StopAfter#AT_ONCE} it uses the annotation that agents of all versions know. */
+    public static void mark(ObjectNode annotations, StopAfter stopAfter) {
+        if (stopAfter.equals(StopAfter.AT_ONCE)) {
+            annotations.put(ANNOTATION, "true");
+        } else {
+            annotations.put(StopAfter.ANNOTATION, stopAfter.text());
+        }
     }
 
     /** @param setting the value of {@link #DEFAULT_SETTING} */

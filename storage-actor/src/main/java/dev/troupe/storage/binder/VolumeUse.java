@@ -38,6 +38,11 @@ final class VolumeUse {
     private final Map<String, Attachment> attachments = new HashMap<>();
     private final Index<String, String> attachmentsOfVolumes = new Index<>();
     private final Map<String, NodeState> nodes = new HashMap<>();
+
+    /** By the name under which nodes report a disk: the volumes that stand for it, and the nodes that report it. */
+    private final Index<String, String> volumesOfDisks = new Index<>();
+
+    private final Index<String, String> nodesOfDisks = new Index<>();
     private final Set<String> withoutAttaching = new HashSet<>();
     private final Map<String, MovePolicy> policiesOfClasses = new HashMap<>();
 
@@ -50,6 +55,10 @@ final class VolumeUse {
             String driver,
             String handle,
             @Nullable ResourceKey claim) {
+        String disk() {
+            return CsiVolumeSource.inUseName(driver, handle);
+        }
+
         String attachment(String node) {
             return CsiVolumeSource.attachment(handle, driver, node);
         }
@@ -137,6 +146,9 @@ final class VolumeUse {
     private void volumeChanged(StoredObject object, boolean deleted, Consumer<String> queue) {
         String name = object.key().name();
         DriverVolume before = volumes.remove(name);
+        if (before != null) {
+            volumesOfDisks.remove(before.disk(), name);
+        }
         if (before != null && before.claim() != null) {
             volumesOfClaims.remove(before.claim(), name);
         }
@@ -144,9 +156,10 @@ final class VolumeUse {
         if (!deleted && VolumeHolder.hasDriver(tree)) {
             JsonNode source = tree.at("/spec/csi");
             ResourceKey claim = claim(tree);
-            volumes.put(
-                    name,
-                    new DriverVolume(object, Json.text(source, "driver"), Json.text(source, "volumeHandle"), claim));
+            DriverVolume volume =
+                    new DriverVolume(object, Json.text(source, "driver"), Json.text(source, "volumeHandle"), claim);
+            volumes.put(name, volume);
+            volumesOfDisks.add(volume.disk(), name);
             if (claim != null) {
                 volumesOfClaims.add(claim, name);
             }
@@ -176,7 +189,9 @@ final class VolumeUse {
         if (deleted) {
             attachments.remove(name);
             attachmentsOfVolumes.remove(volume, name);
-            queueAll(queue); // another PersistentVolume may stand for the same disk
+            // Another PersistentVolume may stand for the same disk.
+            DriverVolume known = volumes.get(volume);
+            (known == null ? volumes.keySet() : volumesOfDisks.get(known.disk())).forEach(queue);
         } else {
             attachments.put(name, new Attachment(object, volume, Json.text(spec, "nodeName")));
             attachmentsOfVolumes.add(volume, name);
@@ -194,8 +209,23 @@ final class VolumeUse {
                 new NodeState(isReady, isTainted && !isReady, Set.copyOf(Json.texts(tree.at("/status/volumesInUse"))));
         String name = object.key().name();
         NodeState before = deleted ? nodes.remove(name) : nodes.put(name, state);
-        if (deleted || !state.equals(before)) {
+        Set<String> had = before == null ? Set.of() : before.inUse();
+        Set<String> has = deleted ? Set.of() : state.inUse();
+        had.forEach(disk -> nodesOfDisks.remove(disk, name));
+        has.forEach(disk -> nodesOfDisks.add(disk, name));
+        if (deleted || before == null || state.isReady() != before.isReady() || state.isOff() != before.isOff()) {
             queueAll(queue);
+        } else if (!has.equals(had)) {
+            had.forEach(disk -> queueUsersOf(disk, name, queue));
+            has.forEach(disk -> queueUsersOf(disk, name, queue));
+        }
+    }
+
+    private void queueUsersOf(String disk, String node, Consumer<String> queue) {
+        volumesOfDisks.get(disk).forEach(queue);
+        Attachment attachment = attachments.get(CsiVolumeSource.attachmentInUse(disk, node));
+        if (attachment != null) {
+            queue.accept(attachment.volume());
         }
     }
 
@@ -256,11 +286,9 @@ final class VolumeUse {
 
     /** The nodes that may have the volume mounted, by their own last report. */
     Set<String> reporting(DriverVolume volume) {
-        String name = CsiVolumeSource.inUseName(volume.driver(), volume.handle());
         MovePolicy policy = policy(volume);
-        return nodes.entrySet().stream()
-                .filter(node -> node.getValue().inUse().contains(name) && counts(node.getValue(), policy))
-                .map(Map.Entry::getKey)
+        return nodesOfDisks.get(volume.disk()).stream()
+                .filter(node -> counts(Objects.requireNonNull(nodes.get(node)), policy))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

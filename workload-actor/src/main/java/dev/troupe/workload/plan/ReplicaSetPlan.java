@@ -85,14 +85,14 @@ public record ReplicaSetPlan(
     }
 
     /**
-     * Pods of lost nodes do not count, so that others start before they stop. At most as many as the set wants: a set that
+     * Pods of lost nodes do not count, so that others start before they stop. At most twice as many as it wants: a set that
      * shrinks must delete them, and replacements that are lost too must not multiply.
      */
     private static void discountLost(ReplicaSetFacts set, List<PodSummary> replicas) {
         if (Json.text(set.template().path("spec"), "nodeName").isEmpty()) {
             replicas.removeAll(replicas.stream()
                     .filter(PodSummary::nodeLost)
-                    .limit(set.replicas())
+                    .limit(2L * set.replicas())
                     .collect(Collectors.toSet()));
         }
     }

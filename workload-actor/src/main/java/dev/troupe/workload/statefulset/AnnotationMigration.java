@@ -37,6 +37,7 @@ final class AnnotationMigration {
         StoredObject pod = change.object();
         JsonNode annotations = pod.view().at("/metadata/annotations");
         if (change.type() != Change.Type.DELETED
+                && !stopAfter.equals(StopAfter.AT_ONCE)
                 && annotations.has(ExclusivePods.ANNOTATION)
                 && !annotations.has(StopAfter.ANNOTATION)) {
             candidates.put(pod.key(), pod);

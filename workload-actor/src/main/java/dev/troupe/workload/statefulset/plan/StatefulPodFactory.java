@@ -32,7 +32,7 @@ public final class StatefulPodFactory {
                 .put(StatefulPod.INDEX, Integer.toString(ordinal))
                 .put(StatefulPod.REVISION, revision.name());
         if (!ExclusivePods.is(pod)) {
-            Json.child(metadata, "annotations").put(StopAfter.ANNOTATION, stopAfter.text());
+            ExclusivePods.mark(Json.child(metadata, "annotations"), stopAfter);
         }
         ObjectNode spec = Json.child(pod, "spec").put("hostname", name);
         if (set.serviceName().isEmpty()) {
