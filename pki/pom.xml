@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>protocol</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>

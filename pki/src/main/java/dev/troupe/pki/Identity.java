@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +119,7 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
 
     /** Writes both as PEM, the certificate last, each file atomically and durably; only the owner can read the key. */
     public void write(Path certificateFile, Path keyFile) throws IOException {
-        PemFiles.write(keyFile, PemFiles.PRIVATE, keyPem());
-        PemFiles.write(certificateFile, PemFiles.READABLE, certificatePem());
+        DurableFiles.write(keyFile, DurableFiles.Access.PRIVATE, keyPem());
+        DurableFiles.write(certificateFile, DurableFiles.Access.READABLE, certificatePem());
     }
 }

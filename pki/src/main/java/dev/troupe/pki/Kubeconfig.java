@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,8 +65,10 @@ public final class Kubeconfig {
 
     /** Writes the file, readable only for its owner. */
     public static void write(Path file, String cluster, String server, Pki pki) throws IOException {
-        PemFiles.write(
-                file, PemFiles.PRIVATE, text(cluster, server, pki.authority().self(), pki.admin()));
+        DurableFiles.write(
+                file,
+                DurableFiles.Access.PRIVATE,
+                text(cluster, server, pki.authority().self(), pki.admin()));
     }
 
     /**
@@ -91,7 +94,7 @@ public final class Kubeconfig {
         }
         Path target = file.toRealPath();
         UserPrincipal owner = Files.getOwner(target);
-        PemFiles.write(target, PemFiles.PRIVATE, renewed);
+        DurableFiles.write(target, DurableFiles.Access.PRIVATE, renewed);
         if (!Files.getOwner(target).equals(owner)) {
             Files.setOwner(target, owner);
         }

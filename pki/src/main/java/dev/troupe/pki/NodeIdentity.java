@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ public final class NodeIdentity {
     public static Identity open(
             Path directory, CertificateAuthority authority, String name, List<String> addresses, Role role, Instant now)
             throws IOException {
-        PemFiles.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         Path certificate = directory.resolve("node.crt");
         Path key = directory.resolve("node.key");
         writeAuthority(directory.resolve("ca.crt"), authority.self().certificatePem());
@@ -106,7 +107,7 @@ public final class NodeIdentity {
 
     private static void writeAuthority(Path file, String pem) throws IOException {
         if (!Files.exists(file) || !Files.readString(file).equals(pem)) {
-            PemFiles.write(file, PemFiles.READABLE, pem);
+            DurableFiles.write(file, DurableFiles.Access.READABLE, pem);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -59,7 +60,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
      */
     public static Pki open(Path directory, Collection<String> addresses, Collection<String> names, Instant now)
             throws IOException {
-        PemFiles.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         CertificateAuthority authority = authority(directory, now);
         IdentityFile[] opened = new IdentityFile[2];
         alone(directory, () -> {

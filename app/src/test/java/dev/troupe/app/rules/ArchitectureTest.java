@@ -25,7 +25,7 @@ class ArchitectureTest {
             Map.entry("workload", List.of("api", "protocol", "controller", "resource", "workload")),
             Map.entry("node", List.of("api", "protocol", "controller", "resource", "node")),
             Map.entry("httpproxy", List.of("httpproxy")),
-            Map.entry("pki", List.of("pki")),
+            Map.entry("pki", List.of("protocol", "pki")),
             Map.entry("rbac", List.of("api", "protocol", "rbac")),
             Map.entry("serviceaccount", List.of("api", "protocol", "controller", "serviceaccount")),
             Map.entry("controller", List.of("api", "protocol", "controller")),
@@ -158,7 +158,7 @@ class ArchitectureTest {
         noClasses()
                 .that(describe("write lasting files", type -> !MAY_WRITE_DIRECTLY.contains(outermostName(type))))
                 .and()
-                .resideOutsideOfPackages("dev.troupe.testkit..", "dev.troupe.pki..") // see PemFiles
+                .resideOutsideOfPackage("dev.troupe.testkit..")
                 .should()
                 .callCodeUnitWhere(describe(
                         "it writes or renames a file",
