@@ -153,6 +153,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
                 stopPods(running, now);
             }
             case STOPPING -> {
+                announced = announced || isAnnounced(); // on a busy machine the taint may have come late
                 stage = Stage.REPORTING;
                 limit = now.plus(REPORT_WAIT);
             }
@@ -178,11 +179,14 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
 
     private boolean isComplete(Set<String> running) {
         return switch (stage) {
-            case ANNOUNCING ->
-                node().path("spec").path("taints").findValuesAsText("key").contains("node.kubernetes.io/not-ready");
+            case ANNOUNCING -> isAnnounced();
             case STOPPING -> running.stream().noneMatch(orders::containsKey);
             case REPORTING -> !announced || (arePodsReported() && areVolumesReported());
         };
+    }
+
+    private boolean isAnnounced() {
+        return node().path("spec").path("taints").findValuesAsText("key").contains("node.kubernetes.io/not-ready");
     }
 
     private String missing() {

@@ -65,7 +65,12 @@ final class LocalVolumeDeletions {
         if (!store.deleteIfEmpty(name) && orphans.size() < MOST_LISTED) {
             OrphanedVolume orphan = new OrphanedVolume(name, store.content(name).toString());
             orphans.add(orphan);
-            if (!listed.contains(orphan)) {
+            if (listed.contains(orphan)) {
+                // Older versions delete a volume without an object if its policy allows. Not in the first round, in
+                // which
+                // the notice of a deletion may be under way.
+                store.setPolicy(name, "");
+            } else {
                 LOG.warn(
                         "volume {} has no PersistentVolume; its content stays in {}. See troupe volume --help",
                         name,

@@ -143,6 +143,10 @@ class LocalVolumeDeletionsTest {
         volumes.lookAfterVolumes();
         volumes.lookAfterVolumes();
         assertIsOrphaned();
+        assertThat(folder)
+                .as("what older versions delete by")
+                .isDirectoryRecursivelyContaining(file ->
+                        file.endsWith("volume-policies/pv") && file.toFile().length() == 0);
 
         createVolume();
         volumes.lookAfterVolumes();

@@ -136,7 +136,15 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     }
 
     private String nextHolder(DriverVolume volume, String holder, List<User> users, Set<String> having) {
-        if (use.policy(volume) == MovePolicy.ALWAYS && !use.attaches(volume)) {
+        // Older versions let several nodes share a volume without an attachment. These pods must be able to restart.
+        boolean isShared = (holder.equals(VolumeHolder.NOBODY) || holder.equals(VolumeHolder.EVERYBODY))
+                && users.stream()
+                                .filter(User::isRunning)
+                                .map(User::node)
+                                .distinct()
+                                .count()
+                        > 1;
+        if ((isShared || use.policy(volume) == MovePolicy.ALWAYS) && !use.attaches(volume)) {
             return VolumeHolder.EVERYBODY;
         }
         if (!holder.equals(VolumeHolder.NOBODY)) {

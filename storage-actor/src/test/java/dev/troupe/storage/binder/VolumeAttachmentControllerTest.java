@@ -188,6 +188,21 @@ class VolumeAttachmentControllerTest {
     }
 
     @Test
+    void aVolumeThatRunningPodsOfSeveralNodesShareStaysTheirs() {
+        attachNothing();
+        ResourceKey first = pod("first", "n1");
+        awaitHolder("n1");
+        // As before an upgrade: both run, and the volume has no holder.
+        for (ResourceKey pod : List.of(first, pod("second", "n2"))) {
+            cluster.edit(pod, tree -> Json.child(tree, "status").put("phase", "Running"));
+        }
+        cluster.edit(VOLUME, tree -> Json.child(tree, "metadata").remove("annotations"));
+        awaitHolder(VolumeHolder.EVERYBODY);
+        cluster.remove(first);
+        awaitHolder("n2");
+    }
+
+    @Test
     void theClassDoesNotTakeAVolumeFromAPodThatMayRun() {
         createClass("pods-deleted");
         ResourceKey first = mountOnFirstNode();
