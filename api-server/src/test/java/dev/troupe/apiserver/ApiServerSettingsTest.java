@@ -30,7 +30,7 @@ final class ApiServerSettingsTest {
                         1800,
                         20_000,
                         Set.of("system:masters"),
-                        new AdmissionSettings(2, false),
+                        new AdmissionSettings(300, false),
                         new LimitSettings(
                                 4000,
                                 Duration.ofSeconds(32),

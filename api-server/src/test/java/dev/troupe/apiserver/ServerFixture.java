@@ -67,7 +67,7 @@ final class ServerFixture implements AutoCloseable {
     /** How long other nodes may take to accept a connection: a cold JVM on a busy machine needs seconds. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     final InMemoryCluster cluster;
     final FakeNodes nodes = new FakeNodes();

@@ -121,7 +121,8 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
             case Look look -> parts.feed().find(node).ifPresent(this::look);
             case Stopping(CompletableFuture<Done> protectedPods) -> stopping.add(protectedPods);
         }
-        if (!stopping.isEmpty() && !fence.lacksGrace()) {
+        // Without a lease no grace can come.
+        if (!stopping.isEmpty() && (!fence.lacksGrace() || !parts.lease().valid())) {
             stopping.forEach(waiting -> waiting.complete(Done.getInstance()));
         }
         return this;

@@ -202,9 +202,11 @@ class TaintEvictionTest {
                     .terminating());
         }
         broken.set(false);
-        clock.advance(Duration.ofSeconds(1));
-        await().until(() ->
-                cluster.committed("pods").stream().allMatch(pod -> pod.header().terminating()));
+        // The timer of the retry may be set only after a step of the clock.
+        await().until(() -> {
+            clock.advance(Duration.ofSeconds(1));
+            return cluster.committed("pods").stream().allMatch(pod -> pod.header().terminating());
+        });
     }
 
     private static PodBuilder tolerating(String name, long seconds) {
