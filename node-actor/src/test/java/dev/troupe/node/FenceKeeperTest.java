@@ -38,7 +38,8 @@ class FenceKeeperTest {
     /** An agent with an exclusive pod stops only when it has its grace. */
     @AfterEach
     void stop() {
-        agent.cluster.edit(NODE, node -> node.withObject("/metadata/annotations").put(RestartGrace.ANNOTATION, "2m0s@end"));
+        agent.cluster.edit(
+                NODE, node -> node.withObject("/metadata/annotations").put(RestartGrace.ANNOTATION, "2m0s@end"));
         agent.close();
     }
 

@@ -205,7 +205,8 @@ class TaintEvictionTest {
         // The timer of the retry may be set only after a step of the clock.
         await().until(() -> {
             clock.advance(Duration.ofSeconds(1));
-            return cluster.committed("pods").stream().allMatch(pod -> pod.header().terminating());
+            return cluster.committed("pods").stream()
+                    .allMatch(pod -> pod.header().terminating());
         });
     }
 
