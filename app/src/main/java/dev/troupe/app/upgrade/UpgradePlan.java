@@ -140,7 +140,8 @@ public final class UpgradePlan {
             lines.add("  All pods end with step 2, and start again with step 3.");
             return;
         }
-        lines.add("  Containers keep running. Until its node runs again, a pod has no DNS, Ingress, logs and exec.");
+        lines.add("  Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.");
+        lines.add("  Its DNS queries are answered meanwhile only if its node and another one have DNS failover.");
         List<String> pods = facts.exclusivePods();
         if (!pods.isEmpty()) {
             lines.add(
