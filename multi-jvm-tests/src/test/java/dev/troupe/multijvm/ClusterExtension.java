@@ -28,14 +28,14 @@ final class ClusterExtension implements ParameterResolver {
         Class<?> type = parameter.getParameter().getType();
         ClusterUnderTest cluster = context.getRoot()
                 .getStore(STORE)
-                .getOrComputeIfAbsent(ClusterUnderTest.class, key -> start(), ClusterUnderTest.class);
+                .computeIfAbsent(ClusterUnderTest.class, key -> start(), ClusterUnderTest.class);
         if (type == Kubectl.class) {
             return Kubectl.of(cluster.kubeconfig());
         } else if (type == Api.class) {
             return cluster.api();
         } else if (type == Workspace.class) {
             return context.getStore(STORE)
-                    .getOrComputeIfAbsent(
+                    .computeIfAbsent(
                             Workspace.class,
                             key -> Workspace.create(cluster, cluster.api(), workspaceName(context)),
                             Workspace.class);

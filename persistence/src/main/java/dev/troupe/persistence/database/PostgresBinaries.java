@@ -23,7 +23,7 @@ import org.tukaani.xz.XZInputStream;
 public final class PostgresBinaries {
     private static final String INSTEAD =
             "; specify the URL of your own PostgreSQL instead: --database jdbc:postgresql://HOST/NAME";
-    private static final String VERSION = "18.6.0";
+    private static final String VERSION = "18.7.0";
     private static final String SERVER = "bin/postgres";
     private static final int OWNER_MAY_EXECUTE = 0100;
     private static final int BUFFER_BYTES = 1 << 16;

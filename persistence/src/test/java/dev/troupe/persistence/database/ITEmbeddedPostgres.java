@@ -111,7 +111,7 @@ class ITEmbeddedPostgres {
     @Test
     void programsThatAPowerFailureLeftEmptyAreUnpackedAgain(@TempDir Path cache) throws IOException {
         Path program =
-                Files.createDirectories(cache.resolve("postgresql-18.6.0/bin")).resolve("postgres");
+                Files.createDirectories(cache.resolve("postgresql-18.7.0/bin")).resolve("postgres");
         Files.createFile(program);
 
         Path home = PostgresBinaries.unpack(cache);
