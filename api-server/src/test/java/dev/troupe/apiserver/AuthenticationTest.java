@@ -10,9 +10,11 @@ import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pki;
 import dev.troupe.testkit.ManualClock;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,6 +71,26 @@ final class AuthenticationTest {
     void anotherWebsiteCannotUseABrowsersCertificate() throws Exception {
         assertThat(codeFor("https://" + server.uri("/").getAuthority())).isEqualTo(200);
         assertThat(codeFor("https://example.com")).isEqualTo(403);
+    }
+
+    /** Python's WebSocket library sends such an origin over TLS too. */
+    @Test
+    void onlyProgramsMayNameTheServerWithoutTlsAsTheirOrigin() throws Exception {
+        String origin = "http://api.example.com:6443";
+        assertThat(statusLine(origin, "")).contains(" 200 ");
+        assertThat(statusLine(origin, "User-Agent: Mozilla/5.0\r\n")).contains(" 403 ");
+        assertThat(statusLine(origin, "Sec-Fetch-Site: cross-site\r\n")).contains(" 403 ");
+        assertThat(statusLine("http://api.example.com:8080", "")).contains(" 403 ");
+    }
+
+    private static String statusLine(String origin, String headers) throws Exception {
+        try (Socket socket =
+                server.tls(server.pki.admin()).getSocketFactory().createSocket("127.0.0.1", server.server.port())) {
+            String request = "GET " + PODS + " HTTP/1.1\r\nHost: api.example.com:6443\r\nOrigin: " + origin + "\r\n"
+                    + headers + "\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return FakeRuntime.head(socket.getInputStream()).lines().findFirst().orElseThrow();
+        }
     }
 
     private static int codeFor(String origin) throws Exception {

@@ -63,6 +63,14 @@ final class CustomKindPolicyTest {
                 + "\"},\"spec\":{" + spec.replace('\'', '"') + "}}";
     }
 
+    /** As the lease of Pekko Management does. */
+    @Test
+    void customObjectsCanBeCreatedAtTheirOwnPath() throws Exception {
+        assertThat(server.post(WIDGETS + "/a", widget("a", "")).statusCode()).isEqualTo(201);
+        assertThat(server.post(WIDGETS + "/a", widget("a", "")).statusCode()).isEqualTo(409);
+        assertThat(server.post(WIDGETS + "/b", widget("c", "")).statusCode()).isEqualTo(400);
+    }
+
     @Test
     void appliedListsAreMergedByTheirKeys() throws Exception {
         server.cluster.create(object(

@@ -14,9 +14,11 @@ import java.util.regex.Pattern;
  * A bearer token among the names of WebSocket protocols, as in Kubernetes. Web pages cannot choose other headers of a
  * WebSocket.
  */
-final class WebSocketToken {
+public final class WebSocketToken {
+    /** The start of the protocol's name that contains the token. */
+    public static final String PREFIX = "base64url.bearer.authorization.k8s.io.";
+
     private static final String HEADER = "Sec-WebSocket-Protocol";
-    private static final String PREFIX = "base64url.bearer.authorization.k8s.io.";
     private static final Pattern SEPARATOR = Pattern.compile("\\s*,\\s*");
 
     private WebSocketToken() {}

@@ -1,13 +1,13 @@
 package dev.troupe.apiserver.stream;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.apiserver.security.WebSocketToken;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The supported WebSocket protocols, and their negotiation. */
 public final class WebSockets {
@@ -21,10 +21,8 @@ public final class WebSockets {
 
     /** Enables WebSocket in a server's options. */
     public static HttpServerOptions allow(HttpServerOptions options) {
-        return options.setWebSocketSubProtocols(Stream.of(SubProtocol.values())
-                        .map(SubProtocol::text)
-                        .filter(text -> !text.isEmpty())
-                        .toList())
+        // The methods that accept an upgrade choose its protocol.
+        return options.setWebSocketSubProtocols(List.of("*"))
                 .setMaxWebSocketFrameSize(MAX_MESSAGE_BYTES)
                 .setMaxWebSocketMessageSize(MAX_MESSAGE_BYTES)
                 .setPerFrameWebSocketCompressionSupported(false)
@@ -32,7 +30,7 @@ public final class WebSockets {
     }
 
     /** Whether a client requests a WebSocket. */
-    static boolean isAskedFor(HttpServerRequest request) {
+    public static boolean isAskedFor(HttpServerRequest request) {
         return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) && request.canUpgradeToWebSocket();
     }
 
@@ -42,9 +40,7 @@ public final class WebSockets {
      * @throws ApiException 403 if there is none
      */
     static SubProtocol choose(HttpServerRequest request, List<SubProtocol> served) {
-        String header = String.join(",", request.headers().getAll(PROTOCOL_HEADER));
-        List<String> asked =
-                Arrays.stream(header.split(",", -1)).map(String::strip).toList();
+        List<String> asked = asked(request);
         for (String text : asked) {
             for (SubProtocol protocol : served) {
                 if (protocol.text().equals(text)) {
@@ -57,13 +53,31 @@ public final class WebSockets {
         throw new ApiException(FORBIDDEN, "Forbidden", why, "", "", "", List.of(), 0);
     }
 
+    /** Without a token, which must not appear in a response. */
+    private static List<String> asked(HttpServerRequest request) {
+        String header = String.join(",", request.headers().getAll(PROTOCOL_HEADER));
+        return Arrays.stream(header.split(",", -1))
+                .map(String::strip)
+                .filter(name -> !name.startsWith(WebSocketToken.PREFIX))
+                .toList();
+    }
+
+    /** Accepts an upgrade whose protocol has no meaning. Browsers require that one of theirs is confirmed. */
+    public static Future<ServerWebSocket> acceptAnyProtocol(HttpServerRequest request) {
+        return accept(request, asked(request).stream().findFirst().orElse(""));
+    }
+
     /** Accepts the client's upgrade. */
     static Future<ServerWebSocket> accept(HttpServerRequest request, SubProtocol protocol) {
-        // Vert.x selects from the requested protocols without knowing the supported ones.
-        if (protocol.text().isEmpty()) {
+        return accept(request, protocol.text());
+    }
+
+    private static Future<ServerWebSocket> accept(HttpServerRequest request, String protocol) {
+        // Vert.x confirms the first of the requested protocols.
+        if (protocol.isEmpty()) {
             request.headers().remove(PROTOCOL_HEADER);
         } else {
-            request.headers().set(PROTOCOL_HEADER, protocol.text());
+            request.headers().set(PROTOCOL_HEADER, protocol);
         }
         return request.toWebSocket();
     }

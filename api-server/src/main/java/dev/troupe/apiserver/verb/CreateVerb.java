@@ -40,6 +40,10 @@ public final class CreateVerb implements AnsweringVerb {
         ObjectDecoder.Decoded decoded = Bodies.decode(request, options.fieldValidation());
         Bodies.placeInNamespace(
                 decoded.object(), request.info(), resource.kind().namespaced());
+        if (!request.info().name().isEmpty()) {
+            // The caller may have the right for this name only.
+            Bodies.checkName(decoded.object(), request.info());
+        }
         ObjectNode object = resource.conversion().toStored(decoded.object());
         return create(request, object, options)
                 .thenApplyAsync(

@@ -2,6 +2,7 @@ package dev.troupe.apiserver.watch;
 
 import dev.troupe.api.codec.ProtobufEncoder;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ServerWebSocket;
 import java.nio.charset.StandardCharsets;
 
 /** The encoding of watch events. */
@@ -16,12 +17,27 @@ enum WatchFormat {
                     .appendBytes(object)
                     .appendBytes(END);
         }
+
+        @Override
+        void send(ServerWebSocket to, String type, byte[] object) {
+            Buffer line = Buffer.buffer();
+            append(line, type, object);
+            to.writeTextMessage(line.toString(StandardCharsets.UTF_8));
+        }
     },
     /** Each event after its length. */
     PROTOBUF(ProtobufEncoder.MEDIA_TYPE + ";stream=watch") {
         @Override
         void append(Buffer out, String type, byte[] object) {
             out.appendBytes(ProtobufEncoder.event(type, ENCODINGS.encode(object)));
+        }
+
+        @Override
+        void send(ServerWebSocket to, String type, byte[] object) {
+            Buffer event = Buffer.buffer();
+            append(event, type, object);
+            // A message has its own length.
+            to.writeBinaryMessage(event.slice(Integer.BYTES, event.length()));
         }
     };
 
@@ -42,4 +58,11 @@ enum WatchFormat {
 
     /** @param object in JSON */
     abstract void append(Buffer out, String type, byte[] object);
+
+    /**
+     * Sends an event as one message.
+     *
+     * @param object in JSON
+     */
+    abstract void send(ServerWebSocket to, String type, byte[] object);
 }

@@ -10,28 +10,24 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerResponse;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watch of one client: writes the events in its queue as one chunk, at most once per event-loop iteration. While
+ * The watch of one client: writes the events in its queue, at most once per event-loop iteration. While
  * the connection's buffer is full, events stay in the queue. If the queue overflows, the watch is closed, and the
  * client resumes from the last revision that it received. All methods except {@link #subscribe} run on the event loop.
  */
 final class WatchStream {
-    private static final int CHUNK_BYTES = 256 * 1024;
     private static final int MILLIS = 1000;
     /** The time limit for the last bookmark. */
     private static final int FAREWELL_MILLIS = 1000;
 
     private final RequestContext exchange;
     private final Context context;
-    private final HttpServerResponse response;
+    private final WatchTransport transport;
     private final ResponseSerializer renderer;
-    private final WatchFormat format;
     private final boolean bookmarks;
     private final WatchQueue queue;
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -48,27 +44,19 @@ final class WatchStream {
     WatchStream(
             RequestContext exchange,
             ResponseSerializer renderer,
-            WatchFormat format,
+            WatchTransport transport,
             boolean bookmarks,
             WatchSettings settings) {
         this.exchange = exchange;
         this.context = exchange.context();
-        this.response = exchange.request().response();
+        this.transport = transport;
         this.renderer = renderer;
-        this.format = format;
         this.bookmarks = bookmarks;
         this.queue = new WatchQueue(settings.queueEvents(), this::wake);
     }
 
-    /** Sends the response headers and starts the timers. */
+    /** Starts the timers. */
     void open(long timeoutSeconds, WatchSettings settings) {
-        response.setChunked(true)
-                .putHeader("Content-Type", format.contentType())
-                .putHeader("Cache-Control", "no-cache, private");
-        response.closeHandler(gone -> close());
-        response.exceptionHandler(failure -> close());
-        response.drainHandler(drained -> drain());
-        response.writeHead();
         // Sending the existing objects counts as a request, but a slow client must not occupy the place for long.
         exchange.turn().answer(0, exchange.turn()::over);
         exchange.turn().answered(); // the client's speed determines the server's
@@ -77,6 +65,7 @@ final class WatchStream {
         if (bookmarks) {
             bookmarkTimer = vertx.setPeriodic(settings.bookmarkSeconds() * (long) MILLIS, timer -> requestBookmark());
         }
+        transport.listen(this::drain, this::close);
     }
 
     /**
@@ -103,9 +92,7 @@ final class WatchStream {
         ApiException refusal = exchange.refusal(failure);
         EventLoop.run(context, () -> {
             if (!closed) {
-                Buffer out = Buffer.buffer();
-                format.append(out, "ERROR", Json.write(refusal.toStatus()));
-                response.write(out);
+                transport.add("ERROR", Json.write(refusal.toStatus()));
                 end();
             }
         });
@@ -134,35 +121,31 @@ final class WatchStream {
             return;
         }
         try {
-            while (!closed && !response.writeQueueFull() && !queue.isEmpty()) {
-                Buffer out = Buffer.buffer();
-                WatchQueue.Item item;
-                while (out.length() < CHUNK_BYTES && (item = queue.poll()) != null) {
-                    append(out, item);
-                }
-                if (out.length() > 0) {
-                    response.write(out);
-                }
-                if (finished) {
-                    end();
-                }
+            WatchQueue.Item item;
+            while (!closed && !finished && !transport.isFull() && (item = queue.poll()) != null) {
+                append(item);
+            }
+            if (finished) {
+                end();
+            } else if (!closed) {
+                transport.flush();
             }
         } catch (RuntimeException e) {
             fail(e);
         }
     }
 
-    private void append(Buffer out, WatchQueue.Item item) {
+    private void append(WatchQueue.Item item) {
         switch (item) {
             case WatchQueue.Item.Event(Change change) -> {
-                format.append(out, change.type().name(), renderer.event(change.object(), firstEvent));
+                transport.add(change.type().name(), renderer.event(change.object(), firstEvent));
                 firstEvent = false;
             }
-            case WatchQueue.Item.Bookmark bookmark -> appendBookmark(out, bookmark);
+            case WatchQueue.Item.Bookmark bookmark -> appendBookmark(bookmark);
         }
     }
 
-    private void appendBookmark(Buffer out, WatchQueue.Item.Bookmark bookmark) {
+    private void appendBookmark(WatchQueue.Item.Bookmark bookmark) {
         boolean internal = false;
         if (bookmark.initialEventsEnd()) {
             internal = !exchange.query().flag("sendInitialEvents");
@@ -172,7 +155,7 @@ final class WatchStream {
             exchange.turn().over();
         }
         if (bookmarks && !internal) {
-            format.append(out, "BOOKMARK", renderer.bookmark(bookmark.revision(), bookmark.initialEventsEnd()));
+            transport.add("BOOKMARK", renderer.bookmark(bookmark.revision(), bookmark.initialEventsEnd()));
         }
         finished = ending && !internal;
     }
@@ -201,7 +184,7 @@ final class WatchStream {
     private void end() {
         if (!closed) {
             close();
-            response.end();
+            transport.end();
         }
     }
 

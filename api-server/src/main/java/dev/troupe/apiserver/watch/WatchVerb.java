@@ -1,22 +1,26 @@
 package dev.troupe.apiserver.watch;
 
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.ListParameters;
 import dev.troupe.apiserver.request.Selection;
 import dev.troupe.apiserver.resource.Conversion;
+import dev.troupe.apiserver.stream.WebSockets;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.apiserver.verb.ResourceVersionWait;
 import dev.troupe.apiserver.verb.Verb;
 import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.protocol.feed.ChangeFeed;
+import io.vertx.core.Future;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a collection. Invalid requests receive an error response. As clients expect, every later error is an ERROR
+ * Watches a collection, in a response or over a WebSocket. Invalid requests receive an error response. As clients expect, every later error is an ERROR
  * event in the stream.
  */
 public final class WatchVerb implements Verb {
@@ -41,8 +45,28 @@ public final class WatchVerb implements Verb {
                 ? WatchFormat.PROTOBUF
                 : WatchFormat.JSON;
         boolean bookmarks = request.query().flag("allowWatchBookmarks");
-        WatchStream stream = new WatchStream(exchange, renderer, format, bookmarks, settings);
-        stream.open(timeoutSeconds, settings);
+        open(exchange, format)
+                .map(transport -> new WatchStream(exchange, renderer, transport, bookmarks, settings))
+                .onSuccess(stream -> {
+                    stream.open(timeoutSeconds, settings);
+                    try {
+                        subscribe(stream, request, parameters, selection);
+                    } catch (RuntimeException e) {
+                        stream.fail(e);
+                    }
+                })
+                .onFailure(failure -> exchange.fail(
+                        ApiException.badRequest("invalid WebSocket handshake: " + Failures.text(failure))));
+    }
+
+    private static Future<WatchTransport> open(RequestContext exchange, WatchFormat format) {
+        return WebSockets.isAskedFor(exchange.request())
+                ? WebSocketTransport.open(exchange, format)
+                : Future.succeededFuture(
+                        ChunkedTransport.open(exchange.request().response(), format));
+    }
+
+    private void subscribe(WatchStream stream, ApiRequest request, ListParameters parameters, Selection selection) {
         Conversion conversion = request.resource().conversion();
         start(parameters, request.query().has("sendInitialEvents"))
                 .whenCompleteAsync(
