@@ -30,6 +30,7 @@ import dev.troupe.app.cli.UpCommand;
 import dev.troupe.app.cli.UpgradeCommand;
 import dev.troupe.app.cli.UserCommand;
 import dev.troupe.app.cli.VolumeCommand;
+import dev.troupe.app.dns.StandInCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,6 +75,7 @@ public sealed class Main implements Runnable {
                 ResetCommand.class,
                 NodeRunCommand.class,
                 NodeShutdownCommand.class,
+                StandInCommand.class,
                 JvmOptionsCommand.class,
                 TrainCommand.class,
                 TrainRunCommand.class,
@@ -83,7 +85,8 @@ public sealed class Main implements Runnable {
     public static final class Complete extends Main {}
 
     /** Commands that work for a node, with their output in a log file. */
-    private static final Set<String> LOGGING = Set.of("node-run", "node-shutdown", "restore-run", "train-run");
+    private static final Set<String> LOGGING =
+            Set.of("node-run", "node-shutdown", "dns-stand-in", "restore-run", "train-run");
 
     private Main() {}
 

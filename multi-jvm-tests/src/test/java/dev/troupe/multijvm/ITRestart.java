@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster has the same state after it was stopped or killed. It uses its own cluster. */
 @OwnCluster
@@ -352,5 +354,11 @@ class ITRestart {
         }
         awaitTrue(() -> present("owned-").isEmpty());
         assertThat(Objects.requireNonNull(containers("steady")).values()).containsOnly(1);
+    }
+
+    @Test
+    @Order(5)
+    void podsKeepTheirDnsWithoutTheJvm(@TempDir Path folder) throws IOException {
+        DnsClientPod.keepsItsAnswers(cluster, kubectl, folder);
     }
 }

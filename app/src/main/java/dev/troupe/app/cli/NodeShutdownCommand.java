@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
+import dev.troupe.app.dns.StandInProcess;
 import dev.troupe.app.node.NodeFile;
 import dev.troupe.app.node.ShutdownSocket;
 import dev.troupe.node.ContainerShutdown;
@@ -69,6 +70,7 @@ public final class NodeShutdownCommand implements Callable<Integer> {
         }
         try {
             stopContainers(config, settings, threads);
+            StandInProcess.of(config).end();
         } finally {
             EmbeddedPostgres.stopRunning(Path.of(config.getString("troupe.persistence.embedded.directory")));
         }

@@ -1,6 +1,7 @@
 package dev.troupe.app.join;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.app.dns.StandInProcess;
 import dev.troupe.app.node.HostNetwork;
 import dev.troupe.app.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
@@ -72,6 +73,7 @@ public final class Reset {
 
     /** Stops containers, their runtime and the embedded database, and clears the host's network; files stay. */
     public void stop() throws IOException {
+        new StandInProcess(layout.run()).end();
         Path containerd = layout.containerd();
         if (Files.exists(containerd)) {
             new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).stopWithContainers();

@@ -1,5 +1,6 @@
 package dev.troupe.app.local;
 
+import dev.troupe.app.dns.StandInProcess;
 import dev.troupe.app.local.ClusterState.NodeState;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdProcess;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The parts of a node that survive its JVM: containers, containerd and the embedded database. */
+/** The parts of a node that survive its JVM: containers, containerd, the stand-in for DNS and the embedded database. */
 final class NodeCleanup {
     private final ClusterDirectory directory;
     private final ClusterState cluster;
@@ -55,6 +56,7 @@ final class NodeCleanup {
     /** Stops the containers, their runtime and the database. */
     void stop() {
         try {
+            new StandInProcess(directory.runtimeDirectory(node.name())).end();
             if (cluster.runtime().equals("containerd") && Files.exists(containerd())) {
                 new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).stopWithContainers();
             }

@@ -8,6 +8,7 @@ import dev.troupe.service.dns.DnsFailover;
 import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.vxlan.plan.Peer;
+import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -22,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes the overlay's peers to the parts that bridge a failure without the control plane. */
-record OtherMachines(DnsFailover failover, Reachability reachability) implements Consumer<List<Peer>> {
+record OtherMachines(DnsFailover failover, Vtep.Forwarder forwarder, Reachability reachability)
+        implements Consumer<List<Peer>> {
     private static final Logger LOG = LoggerFactory.getLogger(OtherMachines.class);
 
     /** Starts the heartbeats of DNS and the checks of machines, which both end with the actor system. */
@@ -30,6 +32,7 @@ record OtherMachines(DnsFailover failover, Reachability reachability) implements
             ActorSystem<?> system,
             DnsFailoverScript script,
             ClusterDns dns,
+            Vtep.Forwarder forwarder,
             Reachability reachability,
             Executor blocking) {
         DnsFailover failover;
@@ -42,7 +45,7 @@ record OtherMachines(DnsFailover failover, Reachability reachability) implements
             failover.close();
             return CompletableFuture.completedFuture(Done.getInstance());
         });
-        OtherMachines others = new OtherMachines(failover, reachability);
+        OtherMachines others = new OtherMachines(failover, forwarder, reachability);
         others.checkRepeatedly(system, blocking);
         return others;
     }
@@ -76,7 +79,8 @@ record OtherMachines(DnsFailover failover, Reachability reachability) implements
                         IpAddress.parseV4(peer.address()),
                         peer.subnet().base()))
                 .toList();
-        failover.use(machines);
+        // An overlay that this JVM forwards ends with it, so only the stand-in can answer.
+        failover.use(forwarder == Vtep.Forwarder.KERNEL ? machines : List.of());
         reachability.use(machines);
     }
 }

@@ -6,6 +6,8 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.app.dns.DnsSettings;
+import dev.troupe.app.dns.NodeDns;
 import dev.troupe.app.join.MachineNetwork;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.adapter.ContainerdSettings;
@@ -83,8 +85,6 @@ record PodNetworking(
         PodPolicyBarrier policies,
         EndpointDrainTracker rotation,
         TakenPorts taken) {
-
-    private static final int DNS_PORT = 53;
 
     private static final Duration LEAVING = Duration.ofSeconds(1);
     private static final String HEARTBEAT = "the load balancer heartbeat";
@@ -197,17 +197,18 @@ record PodNetworking(
             ChangeFeed feed,
             Omissions omissions,
             Executor blocking) {
-        ClusterDns dns = new ClusterDns(agent.clusterDomain());
         try {
             LoopbackAddress.ensure(dnsAddress);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot serve DNS at " + dnsAddress, e);
         }
         boolean loopback = system.settings().config().getBoolean("troupe.services.loopback-dns");
-        dns.serve(InetAddress.ofLiteral(dnsAddress), DNS_PORT, agent.resolvConf(), loopback, taken);
+        DnsSettings settings = new DnsSettings(agent.clusterDomain(), dnsAddress, agent.resolvConf(), loopback);
+        ClusterDns dns = NodeDns.start(system, settings, taken);
         DnsFailoverScript failover = new DnsFailoverScript(
                 IpAddress.parseV4(dnsAddress), vtep.device(), vtep.subnet().base());
-        startOverlay(system, OtherMachines.start(system, failover, dns, reachability, blocking), feed, blocking);
+        OtherMachines others = OtherMachines.start(system, failover, dns, vtep.forwarder(), reachability, blocking);
+        startOverlay(system, others, feed, blocking);
         ServiceHealthServer health = new ServiceHealthServer(vtep.underlayAddress(), taken);
         ServiceProxy.Parts parts =
                 new ServiceProxy.Parts(node, packets, dns, health, rotation, omissions, reachability, feed, blocking);

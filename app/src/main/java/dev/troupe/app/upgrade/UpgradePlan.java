@@ -141,7 +141,7 @@ public final class UpgradePlan {
             return;
         }
         lines.add("  Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.");
-        lines.add("  Its DNS queries are answered meanwhile only if its node and another one have DNS failover.");
+        lines.add("  Its DNS queries are answered meanwhile, unless the running version has no DNS failover.");
         List<String> pods = facts.exclusivePods();
         if (!pods.isEmpty()) {
             lines.add(

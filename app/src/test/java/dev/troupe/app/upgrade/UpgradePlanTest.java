@@ -45,7 +45,7 @@ class UpgradePlanTest {
             What clients notice:
               The API does not answer from step 2 until the first control node runs again. Watches resume then.
               Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.
-              Its DNS queries are answered meanwhile only if its node and another one have DNS failover.
+              Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
               Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace, or if the running version gives no such grace: shop/db-0
 
             Going back: only with the backup of step 1, because the database is migrated. What is written after the\
@@ -73,7 +73,7 @@ class UpgradePlanTest {
             What clients notice:
               The API answers all the time. Watches through a node that stops resume at another one.
               Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.
-              Its DNS queries are answered meanwhile only if its node and another one have DNS failover.
+              Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
 
             Going back: possible with the same steps, until you run troupe upgrade finish""");
     }

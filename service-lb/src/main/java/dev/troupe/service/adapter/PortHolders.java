@@ -42,6 +42,13 @@ public final class PortHolders {
         return owner(port.protocol(), SocketTable.on(InetAddress.ofLiteral(port.address()), port.number()));
     }
 
+    /** How many IPv4 or IPv6 sockets have exactly this address and port. */
+    public static int count(Port port) {
+        Predicate<String> exactly = SocketTable.on(InetAddress.ofLiteral(port.address()), port.number())
+                .and(SocketTable.onAll(port.number()).negate());
+        return inodes(port.protocol(), exactly).size();
+    }
+
     /** The program that uses this TCP port on all addresses at once, which blocks it for all others. */
     public static String onAllAddresses(int port) {
         return owner(Protocol.TCP, SocketTable.onAll(port));
@@ -53,11 +60,16 @@ public final class PortHolders {
     }
 
     private static String owner(Protocol protocol, Predicate<String> local) {
+        List<String> inodes = inodes(protocol, local);
+        return inodes.isEmpty() ? "" : owner(inodes);
+    }
+
+    private static List<String> inodes(Protocol protocol, Predicate<String> local) {
         List<String> inodes = new ArrayList<>();
         for (String file : List.of(protocol.file, protocol.file + '6')) {
             inodes.addAll(SocketTable.holders(read(PROC.resolve("self/net/" + file)), local));
         }
-        return inodes.isEmpty() ? "" : owner(inodes);
+        return inodes;
     }
 
     private static String owner(List<String> inodes) {

@@ -2,15 +2,19 @@ package dev.troupe.service.dns;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.service.adapter.TakenPorts;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster's DNS on this node: it resolves the names of Services and their endpoints, and forwards all others. */
 public final class ClusterDns {
     private final ClusterNames names;
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
     private volatile @Nullable DnsServer server;
 
     /** @param domain as {@code cluster.local} */
@@ -32,6 +36,28 @@ public final class ClusterDns {
     /** All Services have been set. Until then, queries for the cluster's names wait briefly and then fail. */
     public void complete() {
         names.complete();
+        completion.complete(null);
+    }
+
+    /** Completes when all Services have been set. */
+    public CompletionStage<Void> completion() {
+        return completion;
+    }
+
+    /** A number that grows with each change of a record. */
+    public long changes() {
+        return names.changes();
+    }
+
+    /** Writes all records to a file, for {@link #load}. */
+    public void save(Path file) throws IOException {
+        ZoneFile.write(file, names);
+    }
+
+    /** Takes the records of a file as all that there are. */
+    public void load(Path file) throws IOException {
+        names.update(file.toString(), ServiceNames.of(names.domain(), ZoneFile.read(file)));
+        complete();
     }
 
     /** Whether it has its port and all names. */

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -37,6 +39,7 @@ final class ClusterNames {
     private final Map<String, Integer> branches = new ConcurrentHashMap<>();
 
     private final CountDownLatch complete = new CountDownLatch(1);
+    private final AtomicLong changes = new AtomicLong();
 
     /** @param domain as {@code cluster.local} */
     ClusterNames(String domain) {
@@ -73,6 +76,19 @@ final class ClusterNames {
             before.branches()
                     .forEach(branch -> branches.computeIfPresent(branch, (b, count) -> count == 1 ? null : count - 1));
         }
+        if (!old.equals(names.records())) {
+            changes.incrementAndGet();
+        }
+    }
+
+    /** Grows with each change of a record. */
+    long changes() {
+        return changes.get();
+    }
+
+    /** The records of all names. */
+    Stream<Record> records() {
+        return records.keySet().stream().flatMap(name -> all(name).stream());
     }
 
     /** All Services have been set. Before that, a name that is missing here may exist. */

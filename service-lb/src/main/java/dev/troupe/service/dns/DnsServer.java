@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -80,6 +81,8 @@ public final class DnsServer implements AutoCloseable {
         open(Protocol.TCP, address, () -> {
             ServerSocket connections = new ServerSocket();
             connections.setReuseAddress(true);
+            // A node and its stand-in have the port together while one takes over from the other.
+            connections.setOption(StandardSocketOptions.SO_REUSEPORT, true);
             bind(connections, () -> connections.bind(address));
             port = connections.getLocalPort();
             Thread.ofPlatform().daemon().name("dns-tcp").start(() -> accept(connections));
@@ -89,7 +92,8 @@ public final class DnsServer implements AutoCloseable {
     private void hear(InetSocketAddress address) {
         open(Protocol.UDP, address, () -> {
             DatagramSocket datagrams = new DatagramSocket(null);
-            // dnsmasq may use the port on all addresses, and still allow others on one.
+            // dnsmasq may use the port on all addresses, and still allow others on one. Of several sockets on one
+            // address, the newest receives all datagrams.
             datagrams.setReuseAddress(true);
             bind(datagrams, () -> datagrams.bind(address));
             Thread.ofPlatform().daemon().name("dns-udp").start(() -> receive(datagrams));

@@ -58,6 +58,17 @@ final class ServiceNames {
         return names;
     }
 
+    /** Records that were made before, of any Services. */
+    static ServiceNames of(String domain, List<Record> records) {
+        ServiceNames names = new ServiceNames(domain);
+        for (Record record : records) {
+            String owner = record.getName().toString();
+            names.records.computeIfAbsent(owner, _ -> new ArrayList<>()).add(record);
+            names.branch(owner);
+        }
+        return names;
+    }
+
     /** Records by their names. */
     Map<String, List<Record>> records() {
         return records;

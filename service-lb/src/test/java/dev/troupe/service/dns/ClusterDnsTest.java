@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -115,6 +116,42 @@ class ClusterDnsTest {
                 .map(Record::rdataToString)
                 .sorted()
                 .toList();
+    }
+
+    @Test
+    void savedRecordsGiveTheSameAnswers() throws IOException {
+        Path file = directory.resolve("names.zone");
+        dns.save(file);
+        ClusterDns copy = new ClusterDns("cluster.local");
+        copy.load(file);
+        List<Record> records = ZoneFile.read(file);
+        assertThat(records).extracting(Record::getType).contains(Type.A, Type.SRV, Type.PTR, Type.CNAME, Type.TXT);
+
+        List<Message> queries = new ArrayList<>();
+        for (Record record : records) {
+            queries.add(query(record.getName().toString(), record.getType()));
+        }
+        queries.add(query("default.svc.cluster.local.", Type.A));
+        queries.add(query("nobody.default.svc.cluster.local.", Type.A));
+        Path none = Files.writeString(directory.resolve("no-servers"), "");
+        try (DnsServer standIn = copy.serve(InetAddress.getLoopbackAddress(), 0, none, false, new TakenPorts())) {
+            for (Message query : queries) {
+                Message expected = new Message(server.answer(query.toWire(), true));
+                Message answer = new Message(standIn.answer(query.toWire(), true));
+                assertThat(answer.getRcode()).as("%s", query.getQuestion()).isEqualTo(expected.getRcode());
+                assertThat(answer.getSection(Section.ANSWER))
+                        .containsExactlyInAnyOrderElementsOf(expected.getSection(Section.ANSWER));
+            }
+        }
+    }
+
+    @Test
+    void onlyOtherRecordsCountAsAChange() {
+        JsonNode service = service("counted", "{\"clusterIP\":\"10.96.7.7\"}");
+        long before = dns.changes();
+        tell(dns, service);
+        tell(dns, service, slice("counted", "{\"addresses\":[\"10.17.0.9\"]}"));
+        assertThat(dns.changes()).isEqualTo(before + 1);
     }
 
     @Test
