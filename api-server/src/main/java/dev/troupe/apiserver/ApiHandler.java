@@ -267,7 +267,7 @@ final class ApiHandler {
             return;
         }
         if (HistoryHandler.covers(info.path())) {
-            history.serve(info, exchange, authorizer.readable(caller));
+            history.serve(info, exchange, caller);
             return;
         }
         if (!info.verb().equals("get") && !info.verb().equals("head")) {

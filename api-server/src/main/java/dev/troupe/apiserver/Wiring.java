@@ -45,6 +45,7 @@ import dev.troupe.apiserver.verb.DeleteCollectionVerb;
 import dev.troupe.apiserver.verb.DeleteVerb;
 import dev.troupe.apiserver.verb.GetVerb;
 import dev.troupe.apiserver.verb.ListVerb;
+import dev.troupe.apiserver.verb.OldRevisions;
 import dev.troupe.apiserver.verb.PatchVerb;
 import dev.troupe.apiserver.verb.ScaleVerb;
 import dev.troupe.apiserver.verb.TokenVerb;
@@ -104,6 +105,7 @@ final class Wiring {
                 new NodeRestriction(admission, ports.feed(), ports.admission(), ports.roles()),
                 ports.feed(),
                 ports.history(),
+                new OldRevisions(ports.feed(), authorizer, ports.clock()),
                 new ObjectDecoder(),
                 new Renderers(new TablePrinters(), ports.clock(), ports.leases()),
                 ports.clock(),
@@ -219,7 +221,8 @@ final class Wiring {
                 paths,
                 aggregator,
                 remoteGroups,
-                new HistoryHandler(ports.history(), ports.kinds(), ports.clock(), services.workers()),
+                new HistoryHandler(
+                        ports.history(), authorizer, ports.feed(), ports.kinds(), ports.clock(), services.workers()),
                 new JoinEndpoint(ports.admission(), services.workers()),
                 gateway,
                 services.workers(),

@@ -62,7 +62,9 @@ final class FakeHistory implements ClusterHistory {
     @Override
     public void story(RevisionRange span, Consumer<JournalEntry> each) {
         asked.add(span);
-        entries.forEach(each);
+        entries.stream()
+                .filter(entry -> span.object() == null || entry.key().equals(span.object()))
+                .forEach(each);
     }
 
     @Override

@@ -11,6 +11,8 @@ import dev.troupe.api.Resources;
 import dev.troupe.apiserver.http.Query;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
@@ -18,6 +20,7 @@ import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationResult;
+import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -40,6 +43,8 @@ public final class HistoryHandler {
     private static final byte[] NEW_LINE = {'\n'};
 
     private final ClusterHistory history;
+    private final Authorizer authorizer;
+    private final ChangeFeed feed;
     private final Kinds kinds;
     private final InstantSource clock;
     private final Executor workers;
@@ -47,8 +52,16 @@ public final class HistoryHandler {
     /**
      * @param workers run operations that wait for the database and for clients
      */
-    public HistoryHandler(ClusterHistory history, Kinds kinds, InstantSource clock, Executor workers) {
+    public HistoryHandler(
+            ClusterHistory history,
+            Authorizer authorizer,
+            ChangeFeed feed,
+            Kinds kinds,
+            InstantSource clock,
+            Executor workers) {
         this.history = history;
+        this.authorizer = authorizer;
+        this.feed = feed;
         this.kinds = kinds;
         this.clock = clock;
         this.workers = workers;
@@ -78,16 +91,16 @@ public final class HistoryHandler {
     /**
      * Answers a request.
      *
-     * @param readable selects the objects that the caller may read
      * @throws ApiException 404 for other paths and methods
      */
-    public void serve(RequestInfo info, RequestContext exchange, Predicate<ResourceKey> readable) {
+    public void serve(RequestInfo info, RequestContext exchange, UserInfo caller) {
+        VisiblePast visible = new VisiblePast(caller, authorizer, feed, history);
         Query query = exchange.query();
         switch (info.verb() + ' ' + info.path().substring(PREFIX.length())) {
-            case "get replay" -> stream(exchange, LINES, out -> state(query, readable, out));
-            case "get events" -> stream(exchange, LINES, out -> story(query, readable, out));
+            case "get replay" -> stream(exchange, LINES, out -> state(query, visible, out));
+            case "get events" -> stream(exchange, LINES, out -> story(query, visible, out));
             case "get extent" -> stream(exchange, LINES, this::extent);
-            case "get diff" -> stream(exchange, LINES, out -> difference(query, readable, out));
+            case "get diff" -> stream(exchange, LINES, out -> difference(query, visible, out));
             case "get verify" -> stream(exchange, LINES, this::verify);
             case "get compaction" -> stream(exchange, LINES, out -> line(out, status(history.compaction())));
             case "post compaction" -> stream(exchange, LINES, out -> compact(query, out));
@@ -111,15 +124,15 @@ public final class HistoryHandler {
         });
     }
 
-    private void state(Query query, Predicate<ResourceKey> readable, OutputStream out) throws IOException {
+    private void state(Query query, VisiblePast visible, OutputStream out) throws IOException {
         JournalRange extent = history.extent();
         long revision = query.has("at") ? history.revisionAt(moment(query, "at")) : extent.head();
         ObjectSelection selection = ObjectSelection.of(query, kinds);
-        Predicate<ResourceKey> selected = selection.and(readable);
+        visible.listing(selection);
         line(out, head(extent).put("revision", revision));
         history.state(revision, selection.resources(), object -> {
-            if (selected.test(object.key())) {
-                line(out, object.json());
+            if (selection.test(object.key()) && visible.shows(object.key(), revision)) {
+                line(out, visible.json(object));
             }
         });
     }
@@ -128,7 +141,7 @@ public final class HistoryHandler {
         line(out, head(history.extent()).put("begins", history.begins().toString()));
     }
 
-    private void difference(Query query, Predicate<ResourceKey> readable, OutputStream out) {
+    private void difference(Query query, VisiblePast visible, OutputStream out) {
         if (!query.has("from")) {
             throw ApiException.badRequest("from: must specify the revision or time to compare with");
         }
@@ -136,14 +149,17 @@ public final class HistoryHandler {
         long from = history.revisionAt(moment(query, "from"));
         long to = query.has("to") ? history.revisionAt(moment(query, "to")) : extent.head();
         ObjectSelection selection = ObjectSelection.of(query, kinds);
-        Predicate<ResourceKey> selected = readable.and(selection)
-                .and(key -> !selection.resources().isEmpty() || !key.resource().equals(Resources.EVENTS));
-        List<ObjectNode> changes = new StateDifference(history, selected).between(from, to);
+        visible.listing(selection);
+        Predicate<ResourceKey> selected = selection.and(
+                key -> !selection.resources().isEmpty() || !key.resource().equals(Resources.EVENTS));
+        List<ObjectNode> changes = new StateDifference(
+                        history, (key, revision) -> selected.test(key) && visible.shows(key, revision))
+                .between(from, to);
         line(out, head(extent).put("from", from).put("to", to));
         changes.forEach(change -> line(out, change));
     }
 
-    private void story(Query query, Predicate<ResourceKey> readable, OutputStream out) throws IOException {
+    private void story(Query query, VisiblePast visible, OutputStream out) throws IOException {
         JournalRange extent = history.extent();
         long after = query.has("from") ? before(moment(query, "from")) : RevisionRange.FROM_THE_BEGINNING;
         long upTo = query.has("to") ? history.revisionAt(moment(query, "to")) : extent.head();
@@ -153,16 +169,22 @@ public final class HistoryHandler {
         // Errors must be detected before the first line is sent.
         line(out, head(extent).put("after", Math.max(0, after)).put("upTo", upTo));
         if (keys.isEmpty()) {
-            Predicate<ResourceKey> selected = readable.and(ObjectSelection.of(query, kinds));
+            ObjectSelection selection = ObjectSelection.of(query, kinds);
+            visible.listing(selection);
             history.story(new RevisionRange(after, upTo, null), entry -> {
-                if (selected.test(entry.key())) {
+                if (selection.test(entry.key()) && visible.shows(entry)) {
                     line(out, StoryJson.of(entry));
                 }
             });
         }
         for (ResourceKey key : keys) {
-            if (readable.test(key)) {
-                history.story(new RevisionRange(after, upTo, key), entry -> line(out, StoryJson.of(entry)));
+            visible.naming(key);
+            if (visible.shows(key, feed.head())) {
+                history.story(new RevisionRange(after, upTo, key), entry -> {
+                    if (visible.shows(entry)) {
+                        line(out, StoryJson.of(entry));
+                    }
+                });
             }
         }
     }

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Compares the cluster's states at two revisions. Only the objects that differ are kept in memory: equal revisions mean
@@ -24,9 +24,10 @@ final class StateDifference {
     private static final String HIDDEN = "(hidden)";
 
     private final ClusterHistory history;
-    private final Predicate<ResourceKey> selected;
+    private final BiPredicate<ResourceKey, Long> selected;
 
-    StateDifference(ClusterHistory history, Predicate<ResourceKey> selected) {
+    /** @param selected tests an object, and the revision of the state that contains it */
+    StateDifference(ClusterHistory history, BiPredicate<ResourceKey, Long> selected) {
         this.history = history;
         this.selected = selected;
     }
@@ -60,7 +61,7 @@ final class StateDifference {
 
     private void read(long revision, Consumer<StoredObject> each) {
         history.state(revision, object -> {
-            if (selected.test(object.key())) {
+            if (selected.test(object.key(), revision)) {
                 each.accept(object);
             }
         });
@@ -70,7 +71,7 @@ final class StateDifference {
         List<FieldChange> fields = FieldChange.between(before.tree(), after.tree());
         return before.key().resource().equals(Resources.SECRETS)
                 ? fields.stream()
-                        .map(field -> StoryJson.isSecret(field.path()) ? field.hidden(HIDDEN) : field)
+                        .map(field -> SecretContent.isAt(field.path()) ? field.hidden(HIDDEN) : field)
                         .toList()
                 : fields;
     }

@@ -8,7 +8,6 @@ import dev.troupe.api.Resources;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
-import java.util.List;
 
 /**
  * One row of the history as a JSON line: the user, the object, the events, and the merge patch from the previous
@@ -19,7 +18,6 @@ final class StoryJson {
     static final String HIDDEN = "(changed)";
 
     static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-    private static final List<String> SECRET_FIELDS = List.of("data", "stringData");
 
     private StoryJson() {}
 
@@ -41,7 +39,9 @@ final class StoryJson {
         event.facts().forEach(fact -> facts.add(text(fact)));
         JsonNode patch = event.mergePatch();
         if (patch != null) {
-            line.set("patch", entry.key().resource().equals(Resources.SECRETS) ? hidden(patch) : patch);
+            line.set(
+                    "patch",
+                    entry.key().resource().equals(Resources.SECRETS) ? SecretContent.replaced(patch, HIDDEN) : patch);
         }
         return line;
     }
@@ -69,29 +69,5 @@ final class StoryJson {
 
     private static String because(String reason) {
         return reason.isEmpty() ? "" : " (" + reason + ")";
-    }
-
-    /** Whether the field of a Secret contains, or is in, its content. */
-    static boolean isSecret(String path) {
-        return SECRET_FIELDS.stream()
-                .anyMatch(field -> path.equals(field) || path.startsWith(field + '.') || path.startsWith(field + '['));
-    }
-
-    private static JsonNode hidden(JsonNode patch) {
-        ObjectNode shown = patch.deepCopy();
-        for (String field : SECRET_FIELDS) {
-            if (shown.get(field) instanceof ObjectNode values) {
-                values.properties().forEach(value -> {
-                    if (!value.getValue().isNull()) {
-                        value.setValue(Json.mapper().getNodeFactory().textNode(HIDDEN));
-                    }
-                });
-            }
-        }
-        if (shown.path("metadata").get("annotations") instanceof ObjectNode annotations
-                && annotations.path(LAST_APPLIED).isTextual()) {
-            annotations.put(LAST_APPLIED, HIDDEN);
-        }
-        return shown;
     }
 }

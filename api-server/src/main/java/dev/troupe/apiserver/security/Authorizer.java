@@ -1,7 +1,6 @@
 package dev.troupe.apiserver.security;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.history.HistoryHandler;
 import dev.troupe.apiserver.http.Query;
 import dev.troupe.apiserver.join.JoinEndpoint;
@@ -15,7 +14,6 @@ import dev.troupe.rbac.RbacIndex;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Decides who may do what. Members of some groups may do everything; nodes may do what {@link NodeAuthorizer} allows; holders of a
@@ -51,19 +49,24 @@ public final class Authorizer {
         return permitsAll(caller) ? PolicyRule.EVERYTHING : roles.rules(caller, namespace);
     }
 
-    /** Selects the objects that roles allow the caller to get. They need not exist any more. */
-    public Predicate<ResourceKey> readable(UserInfo caller) {
-        if (permitsAll(caller)) {
-            return key -> true;
-        }
-        return key -> {
-            int dot = key.resource().indexOf('.');
-            String group = dot < 0 ? "" : key.resource().substring(dot + 1);
-            String plural = dot < 0 ? key.resource() : key.resource().substring(0, dot);
-            return roles.allowedBy(
-                            caller, key.namespace(), AccessAttributes.resource("get", group, plural, "", key.name()))
-                    .isPresent();
-        };
+    /** Whether the caller has all rights, by a group or by roles. */
+    public boolean isAdministrator(UserInfo caller) {
+        return permitsAll(caller) || holdsEverything(caller);
+    }
+
+    /**
+     * Whether roles allow a verb.
+     *
+     * @param resource as in keys: {@code deployments.apps}
+     * @param namespace empty to count only ClusterRoleBindings
+     * @param name empty for all objects
+     */
+    public boolean rolesAllow(UserInfo caller, String verb, String resource, String namespace, String name) {
+        int dot = resource.indexOf('.');
+        String group = dot < 0 ? "" : resource.substring(dot + 1);
+        String plural = dot < 0 ? resource : resource.substring(0, dot);
+        return roles.allowedBy(caller, namespace, AccessAttributes.resource(verb, group, plural, "", name))
+                .isPresent();
     }
 
     /** @throws ApiException 403 in kube-apiserver's words */

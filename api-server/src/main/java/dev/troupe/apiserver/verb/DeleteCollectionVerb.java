@@ -35,7 +35,7 @@ public final class DeleteCollectionVerb implements AnsweringVerb {
         ListParameters parameters =
                 ListParameters.read(request.query(), false, request.resource().kind());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());
-        return lists.listing(parameters, selection).thenCompose(listing -> {
+        return lists.listing(request, parameters, selection).thenCompose(listing -> {
             List<StoredObject> deleted = new ArrayList<>();
             return deleteFrom(0, listing.objects(), request, deleted)
                     .thenApplyAsync(

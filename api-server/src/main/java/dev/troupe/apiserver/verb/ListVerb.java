@@ -41,7 +41,7 @@ public final class ListVerb implements AnsweringVerb {
         ListParameters parameters =
                 ListParameters.read(request.query(), false, request.resource().kind());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());
-        return listing(parameters, selection)
+        return listing(request, parameters, selection)
                 .thenApplyAsync(
                         listing -> Answer.json(200, renderer.list(page(listing, parameters, selection))),
                         services.workers());
@@ -56,10 +56,12 @@ public final class ListVerb implements AnsweringVerb {
     record Found(long revision, long since, List<StoredObject> objects, boolean counted) {}
 
     /** Completes on a worker thread with the requested objects, including all that remain after the continue token. */
-    CompletionStage<Found> listing(ListParameters parameters, Selection selection) {
+    CompletionStage<Found> listing(ApiRequest request, ListParameters parameters, Selection selection) {
         if (!parameters.continueToken().isEmpty()) {
             ContinueToken token = ContinueToken.decode(parameters.continueToken());
-            if (token.expired(services.clock().instant())) {
+            if (token.expired(services.clock().instant())
+                    || (token.revision() != ContinueToken.LATEST
+                            && !services.oldRevisions().mayContinue(request, token.revision()))) {
                 throw ApiException.expired(TOKEN_EXPIRED, token.inLatest().encode());
             }
             return token.revision() == ContinueToken.LATEST
@@ -67,6 +69,9 @@ public final class ListVerb implements AnsweringVerb {
                     : snapshot(parameters, selection, token.revision(), token);
         }
         if (parameters.exact()) {
+            if (!services.oldRevisions().mayList(request, parameters.resourceVersion())) {
+                throw ApiException.expired(REVISION_EXPIRED);
+            }
             return ResourceVersionWait.reach(services.feed(), parameters.resourceVersion())
                     .thenCompose(reached -> snapshot(parameters, selection, parameters.resourceVersion(), null));
         }

@@ -19,6 +19,7 @@ public record VerbDependencies(
         ObjectClient objects,
         ChangeFeed feed,
         ClusterHistory history,
+        OldRevisions oldRevisions,
         ObjectDecoder decoder,
         Renderers renderers,
         InstantSource clock,

@@ -68,7 +68,7 @@ public final class WatchVerb implements Verb {
 
     private void subscribe(WatchStream stream, ApiRequest request, ListParameters parameters, Selection selection) {
         Conversion conversion = request.resource().conversion();
-        start(parameters, request.query().has("sendInitialEvents"))
+        start(request, parameters)
                 .whenCompleteAsync(
                         (from, failure) -> {
                             if (failure != null) {
@@ -100,10 +100,10 @@ public final class WatchVerb implements Verb {
     }
 
     /** The revision to subscribe from; 0 starts with the existing objects. */
-    private CompletionStage<Long> start(ListParameters parameters, boolean initialEventsDecided) {
+    private CompletionStage<Long> start(ApiRequest request, ListParameters parameters) {
         ChangeFeed feed = services.feed();
         long asked = parameters.resourceVersion();
-        boolean initial = initialEventsDecided ? parameters.sendInitialEvents() : asked == 0;
+        boolean initial = request.query().has("sendInitialEvents") ? parameters.sendInitialEvents() : asked == 0;
         CompletionStage<?> fresh;
         if (asked > 0) {
             fresh = ResourceVersionWait.reach(feed, asked);
@@ -115,6 +115,9 @@ public final class WatchVerb implements Verb {
         return fresh.thenApply(reached -> {
             if (initial) {
                 return 0L;
+            }
+            if (asked > 0 && !services.oldRevisions().mayContinue(request, asked)) {
+                throw ApiException.expired("too old resource version: " + asked + " (" + feed.head() + ')');
             }
             return asked > 0 ? asked : feed.head();
         });
