@@ -2,6 +2,7 @@ package dev.troupe.multijvm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.pki.Identity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,11 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -76,7 +74,7 @@ final class Api {
         try {
             String text = Files.readString(kubeconfig);
             SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(clientKey(text).getKeyManagers(), authority(text).getTrustManagers(), null);
+            tls.init(client(text).keyManagers(), authority(text).getTrustManagers(), null);
             HttpClient client = HttpClient.newBuilder()
                     .sslContext(tls)
                     .connectTimeout(timeout)
@@ -156,20 +154,10 @@ final class Api {
         }
     }
 
-    private static KeyManagerFactory clientKey(String kubeconfig) throws GeneralSecurityException, IOException {
-        byte[] key = unwrap(decoded(kubeconfig, "client-key-data"));
-        Certificate certificate = certificate(decoded(kubeconfig, "client-certificate-data"));
-        // PKCS12 would encrypt the key, slowly on purpose. This store only exists in memory.
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, NO_PASSWORD);
-        store.setKeyEntry(
-                "client",
-                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)),
-                NO_PASSWORD,
-                new Certificate[] {certificate});
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, NO_PASSWORD);
-        return factory;
+    private static Identity client(String kubeconfig) {
+        return Identity.parse(
+                new String(decoded(kubeconfig, "client-certificate-data"), StandardCharsets.US_ASCII),
+                new String(decoded(kubeconfig, "client-key-data"), StandardCharsets.US_ASCII));
     }
 
     private static TrustManagerFactory authority(String kubeconfig) throws GeneralSecurityException, IOException {
@@ -183,11 +171,6 @@ final class Api {
 
     private static Certificate certificate(byte[] pem) throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
-    }
-
-    private static byte[] unwrap(byte[] pem) {
-        String text = new String(pem, StandardCharsets.US_ASCII).replaceAll("-----[^-]+-----", "");
-        return Base64.getMimeDecoder().decode(text);
     }
 
     private static byte[] decoded(String kubeconfig, String name) {

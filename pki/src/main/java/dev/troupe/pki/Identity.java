@@ -10,6 +10,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,9 +33,14 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
         return Pem.certificate(certificate);
     }
 
-    /** The key as PKCS#8. */
+    /** The key as PKCS#8, which every version of Troupe reads: for its own files and for other nodes. */
     public String keyPem() {
         return Pem.of("PRIVATE KEY", key.getEncoded());
+    }
+
+    /** The key as SEC 1, for kubeconfigs: fabric8's client takes every key in PKCS#8 for an RSA key. */
+    public String sec1KeyPem() {
+        return Sec1Key.pem(this);
     }
 
     /** Whether both files exist and have content. A power failure may have left them empty. */
@@ -60,16 +66,17 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
     }
 
     /**
-     * Reads both from PEM.
+     * Reads both from PEM, the key as PKCS#8 or SEC 1.
      *
      * @throws IllegalArgumentException if they have another format
      */
     public static Identity parse(String certificatePem, String keyPem) {
+        X509Certificate certificate = Pem.parseCertificate(certificatePem);
+        KeySpec key = Sec1Key.isFormatOf(keyPem)
+                ? Sec1Key.parse(keyPem, certificate)
+                : new PKCS8EncodedKeySpec(Pem.decode("PRIVATE KEY", keyPem));
         try {
-            return new Identity(
-                    Pem.parseCertificate(certificatePem),
-                    KeyFactory.getInstance("EC")
-                            .generatePrivate(new PKCS8EncodedKeySpec(Pem.decode("PRIVATE KEY", keyPem))));
+            return new Identity(certificate, KeyFactory.getInstance("EC").generatePrivate(key));
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("not a private key on an elliptic curve", e);
         }

@@ -9,6 +9,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -59,7 +60,7 @@ public final class Kubeconfig {
                         server,
                         base64(Pem.certificate(authority)),
                         base64(client.certificatePem()),
-                        base64(client.keyPem()),
+                        base64(client.sec1KeyPem()),
                         user.replace("\\", "\\\\").replace("\"", "\\\""));
     }
 
@@ -72,23 +73,15 @@ public final class Kubeconfig {
     }
 
     /**
-     * Replaces an administrator certificate that is due with the current one. The rest of the file, and its owner, stay
-     * the same.
+     * Replaces an administrator certificate that is due with the current one, and rewrites an administrator's key that
+     * is in PKCS#8 as SEC 1. The rest of the file, and its owner, stay the same.
      *
-     * @return whether it was replaced
+     * @return whether the file has changed
      */
     public static boolean renew(Path file, Pki pki, Predicate<X509Certificate> isDue) throws IOException {
         String text = Files.readString(file);
         Identity admin = pki.admin();
-        String renewed = USER.matcher(text).replaceAll(user -> {
-            boolean due = isOurs(user.group(1), admin) && isDue.test(certificate(user.group(1)));
-            return Matcher.quoteReplacement(
-                    due
-                            ? user.group()
-                                    .replace(user.group(1), base64(admin.certificatePem()))
-                                    .replace(user.group(2), base64(admin.keyPem()))
-                            : user.group());
-        });
+        String renewed = USER.matcher(text).replaceAll(user -> Matcher.quoteReplacement(renewed(user, admin, isDue)));
         if (renewed.equals(text)) {
             return false;
         }
@@ -99,6 +92,28 @@ public final class Kubeconfig {
             Files.setOwner(target, owner);
         }
         return true;
+    }
+
+    private static String renewed(MatchResult user, Identity admin, Predicate<X509Certificate> isDue) {
+        String certificate = user.group(1);
+        String key = user.group(2);
+        if (!isOurs(certificate, admin)) {
+            return user.group();
+        }
+        return isDue.test(certificate(certificate))
+                ? user.group()
+                        .replace(certificate, base64(admin.certificatePem()))
+                        .replace(key, base64(admin.sec1KeyPem()))
+                : user.group().replace(key, asSec1(certificate, key));
+    }
+
+    /** A key that Troupe cannot read is the user's own, and stays. */
+    private static String asSec1(String certificate, String key) {
+        try {
+            return base64(Identity.parse(decoded(certificate), decoded(key)).sec1KeyPem());
+        } catch (IllegalArgumentException foreign) {
+            return key;
+        }
     }
 
     /** Whether a certificate belongs to the same user and CA. */
@@ -113,7 +128,11 @@ public final class Kubeconfig {
     }
 
     private static X509Certificate certificate(String data) {
-        return Pem.parseCertificate(new String(Base64.getDecoder().decode(data), StandardCharsets.US_ASCII));
+        return Pem.parseCertificate(decoded(data));
+    }
+
+    private static String decoded(String data) {
+        return new String(Base64.getDecoder().decode(data), StandardCharsets.US_ASCII);
     }
 
     private static String base64(String text) {

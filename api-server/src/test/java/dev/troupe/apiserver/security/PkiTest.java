@@ -125,7 +125,7 @@ final class PkiTest {
         assertThat(Files.readString(file))
                 .isEqualTo(before.replace(
                                 base64(old.certificatePem()), base64(pki.admin().certificatePem()))
-                        .replace(base64(old.keyPem()), base64(pki.admin().keyPem())));
+                        .replace(base64(old.sec1KeyPem()), base64(pki.admin().sec1KeyPem())));
         assertThat(pki.admin()).isNotEqualTo(old);
         assertThat(Kubeconfig.renew(file, pki, each -> RotationDeadline.isDue(each, later)))
                 .isFalse();

@@ -121,7 +121,7 @@ record ControlCertificates(
             for (String name : KUBECONFIGS) {
                 Path kubeconfig = folder.resolve(name);
                 if (Files.exists(kubeconfig) && Kubeconfig.renew(kubeconfig, pki, isDue)) {
-                    LOG.info("the administrator's certificate in {} is renewed", kubeconfig);
+                    LOG.info("the administrator's credentials in {} are updated", kubeconfig);
                 }
             }
         });
