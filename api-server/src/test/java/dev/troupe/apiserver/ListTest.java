@@ -272,6 +272,17 @@ final class ListTest {
     }
 
     @Test
+    void storedObjectsAreServedWithTheirEmptyParts() throws Exception {
+        server.cluster.create((ObjectNode) Json.read("""
+            {"apiVersion":"v1","kind":"Event","metadata":{"name":"old","namespace":"parts"},"involvedObject":{}}"""));
+        for (String group : List.of("/api/v1", "/apis/events.k8s.io/v1")) {
+            String events = group + "/namespaces/parts/events";
+            assertThat(server.json(events + "/old").path("eventTime").isNull()).isTrue();
+            assertThat(server.json(events).at("/items/0/eventTime").isNull()).isTrue();
+        }
+    }
+
+    @Test
     void eventsAreServedInBothGroups() throws Exception {
         String core = "/api/v1/namespaces/default/events";
         String newer = "/apis/events.k8s.io/v1/namespaces/default/events";

@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.patch.Patches;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -48,13 +49,21 @@ final class WrittenObject {
         try {
             return Optional.of(
                     switch (patch.type()) {
-                        case JSON -> Patches.json(current.get(), patch.body());
+                        case JSON -> json(current.get(), patch);
                         case MERGE -> Patches.merge(current.get(), patch.body());
                         case STRATEGIC, APPLY -> strategic(current.get(), patch);
                     });
         } catch (ApiException unusable) {
             return Optional.empty();
         }
+    }
+
+    private ObjectNode json(ObjectNode current, WriteRequest.Patch patch) {
+        KindDefinition kind = kinds.find(patch.key().resource());
+        EmptyParts parts = kind == null ? EmptyParts.NONE : kind.format().emptyParts();
+        ObjectNode patched = Patches.json(parts.add(current.deepCopy()), patch.body());
+        parts.removeAdded(current, patched);
+        return patched;
     }
 
     private ObjectNode strategic(ObjectNode current, WriteRequest.Patch patch) {

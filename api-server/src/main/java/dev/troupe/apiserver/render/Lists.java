@@ -2,6 +2,7 @@ package dev.troupe.apiserver.render;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
@@ -22,17 +23,17 @@ final class Lists {
         }
     };
 
-    private static final ListBody.Text<StoredObject> STORED = new ListBody.Text<>() {
+    private record Stored(EmptyParts parts) implements ListBody.Text<StoredObject> {
         @Override
         public int length(StoredObject item) {
-            return item.jsonLength();
+            return item.jsonLength() + item.gaps(parts).length();
         }
 
         @Override
         public int copy(StoredObject item, byte[] target, int at) {
-            return item.copyJson(target, at);
+            return item.copyJson(item.gaps(parts), target, at);
         }
-    };
+    }
 
     /** Marks the end of the initial events of a streaming list. */
     private static final String INITIAL_EVENTS_END = "k8s.io/initial-events-end";
@@ -45,9 +46,9 @@ final class Lists {
         return new ListBody<>(head(apiVersion, listKind, page), items, WRITTEN);
     }
 
-    /** A list of objects as they are stored. */
-    static Body writeStored(String apiVersion, String listKind, Page page) {
-        return new ListBody<>(head(apiVersion, listKind, page), page.objects(), STORED);
+    /** A list of objects as they are stored, with their empty parts. */
+    static Body writeStored(String apiVersion, String listKind, Page page, EmptyParts parts) {
+        return new ListBody<>(head(apiVersion, listKind, page), page.objects(), new Stored(parts));
     }
 
     /** The list without its items. */

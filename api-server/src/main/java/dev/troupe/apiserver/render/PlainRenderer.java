@@ -1,25 +1,30 @@
 package dev.troupe.apiserver.render;
 
 import dev.troupe.api.Json;
+import dev.troupe.api.schema.EmptyParts;
+import dev.troupe.api.schema.TextGaps;
 import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.protocol.object.StoredObject;
 
-/** Complete objects; the stored bytes if the version is the stored one. */
+/** Complete objects; the stored bytes and their empty parts if the version is the stored one. */
 final class PlainRenderer implements ResponseSerializer {
     private final ServedResource resource;
+    private final EmptyParts parts;
 
-    PlainRenderer(ServedResource resource) {
+    PlainRenderer(ServedResource resource, EmptyParts parts) {
         this.resource = resource;
+        this.parts = parts;
     }
 
     @Override
     public byte[] object(StoredObject object) {
         if (resource.conversion().changes(object)) {
-            return Json.write(resource.conversion().toServed(object.tree()));
+            return Json.write(parts.add(resource.conversion().toServed(object.tree())));
         }
+        TextGaps gaps = object.gaps(parts);
         // The result of a dry run has no revision.
-        return object.revision() == 0 ? object.body() : object.json();
+        return object.revision() == 0 ? gaps.filled(object.body()) : object.json(gaps);
     }
 
     @Override
@@ -28,7 +33,7 @@ final class PlainRenderer implements ResponseSerializer {
         String kind = resource.kind().kind() + "List";
         return served.objects().stream().anyMatch(resource.conversion()::changes)
                 ? Lists.write(resource.apiVersion(), kind, served, this::object)
-                : Lists.writeStored(resource.apiVersion(), kind, served);
+                : Lists.writeStored(resource.apiVersion(), kind, served, parts);
     }
 
     private Page served(Page page) {
@@ -43,6 +48,7 @@ final class PlainRenderer implements ResponseSerializer {
 
     @Override
     public byte[] bookmark(long revision, boolean initialEventsEnd) {
-        return Lists.bookmark(resource.apiVersion(), resource.kind().kind(), revision, initialEventsEnd);
+        byte[] bookmark = Lists.bookmark(resource.apiVersion(), resource.kind().kind(), revision, initialEventsEnd);
+        return parts.gapsIn(bookmark).filled(bookmark);
     }
 }

@@ -3,12 +3,14 @@ package dev.troupe.apiserver.render;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.codec.ProtobufEncoder;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.apiserver.http.AcceptHeader;
 import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.http.Query;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.protocol.node.NodeLeaseService;
+import dev.troupe.protocol.object.UserInfo;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -60,9 +62,22 @@ public final class Renderers {
      * @throws ApiException 406 if no accepted format is available
      */
     public ResponseSerializer choose(ServedResource resource, @Nullable String accept, Query query) {
+        return choose(resource, accept, query, resource.emptyParts());
+    }
+
+    /**
+     * As {@link #choose(ServedResource, String, Query)}, for verbs that workers use. These get objects as they are stored,
+     * because they compare them with those in their feed.
+     */
+    public ResponseSerializer choose(ServedResource resource, @Nullable String accept, Query query, UserInfo caller) {
+        boolean isNode = caller.groups().contains(UserInfo.NODES);
+        return choose(resource, accept, query, isNode ? EmptyParts.NONE : resource.emptyParts());
+    }
+
+    private ResponseSerializer choose(ServedResource resource, @Nullable String accept, Query query, EmptyParts parts) {
         Choice choice = choice(resource, accept);
         return RenewalRenderer.over(
-                renderer(choice, resource, query), resource.kind().resource(), leases);
+                renderer(choice, resource, query, parts), resource.kind().resource(), leases);
     }
 
     /** Whether the result of {@link #choose} is then sent as protobuf, according to the header. */
@@ -70,9 +85,9 @@ public final class Renderers {
         return choice(resource, accept).protobuf();
     }
 
-    private ResponseSerializer renderer(Choice choice, ServedResource resource, Query query) {
+    private ResponseSerializer renderer(Choice choice, ServedResource resource, Query query, EmptyParts parts) {
         return switch (choice.shape()) {
-            case PLAIN -> new PlainRenderer(resource);
+            case PLAIN -> new PlainRenderer(resource, parts);
             case METADATA -> new MetadataRenderer(choice.apiVersion());
             case TABLE ->
                 new TableRenderer(

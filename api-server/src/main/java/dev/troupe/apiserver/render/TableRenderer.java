@@ -95,7 +95,10 @@ final class TableRenderer implements ResponseSerializer {
         switch (include) {
             case NONE -> row.putNull("object");
             case METADATA -> row.set("object", MetadataRenderer.partial(apiVersion, tree.path("metadata")));
-            case OBJECT -> row.set("object", resource.conversion().toServed(tree));
+            case OBJECT ->
+                row.set(
+                        "object",
+                        resource.emptyParts().add(resource.conversion().toServed(tree)));
         }
         return row;
     }

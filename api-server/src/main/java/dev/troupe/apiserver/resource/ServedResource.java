@@ -5,6 +5,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.format.BuiltInFormat;
 import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.schema.EmptyParts;
 import java.util.List;
 
 /**
@@ -33,6 +34,11 @@ public record ServedResource(
     public ObjectFormat format() {
         CustomVersions custom = kind.custom();
         return custom == null ? new BuiltInFormat(kind, schema) : custom.format(version);
+    }
+
+    /** What clients see of its objects even if these are stored without. */
+    public EmptyParts emptyParts() {
+        return EmptyParts.of(schema);
     }
 
     public ResourceKey key(String namespace, String name) {

@@ -52,7 +52,7 @@ record ConvertedPatch(VerbDependencies services, ApiRequest request, WriteReques
         ObjectNode served = conversion.toServed(current.tree());
         Json.child(served, "metadata").put("resourceVersion", Long.toString(current.revision()));
         ObjectNode patched = patch.type() == PatchType.JSON
-                ? Patches.json(served, request.body())
+                ? Patches.json(request.resource().emptyParts().add(served), request.body())
                 : Patches.merge(served, request.body());
         ObjectDecoder.Decoded checked =
                 request.resource().format().check(patched, patch.options().fieldValidation());

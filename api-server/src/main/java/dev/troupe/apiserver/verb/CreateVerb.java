@@ -34,7 +34,7 @@ public final class CreateVerb implements AnsweringVerb {
     public CompletionStage<Answer> answer(ApiRequest request) {
         ServedResource resource = request.resource();
         ResponseSerializer renderer =
-                services.renderers().choose(resource, request.headers().accept(), request.query());
+                services.renderers().choose(resource, request.headers().accept(), request.query(), request.caller());
         WriteOptions options =
                 request.writeOptions("CreateOptions", false, services.clock().instant());
         ObjectDecoder.Decoded decoded = Bodies.decode(request, options.fieldValidation());

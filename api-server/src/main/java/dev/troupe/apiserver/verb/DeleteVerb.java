@@ -31,7 +31,7 @@ public final class DeleteVerb implements AnsweringVerb {
         ResourceKey key = request.key();
         KindDefinition kind = request.resource().kind();
         ResponseSerializer renderer = services.renderers()
-                .choose(request.resource(), request.headers().accept(), request.query());
+                .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
         return services.objects()
                 .write(deletion(services, request, key))
                 .thenApplyAsync(

@@ -19,7 +19,7 @@ public final class GetVerb implements AnsweringVerb {
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
         ResponseSerializer renderer = services.renderers()
-                .choose(request.resource(), request.headers().accept(), request.query());
+                .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
         return read(services, request)
                 .thenApplyAsync(
                         object -> Answer.json(200, renderer.object(object)), services.converting(request.resource()));

@@ -43,7 +43,7 @@ public final class PatchVerb implements AnsweringVerb {
         ServedResource resource = request.resource();
         ResourceKey key = request.key();
         ResponseSerializer renderer =
-                services.renderers().choose(resource, request.headers().accept(), request.query());
+                services.renderers().choose(resource, request.headers().accept(), request.query(), request.caller());
         PatchType type = type(request.headers().contentType());
         if (type == PatchType.STRATEGIC && resource.kind().custom() != null) {
             throw unknownFormat(ACCEPTED_BY_CUSTOM);

@@ -25,7 +25,7 @@ public final class UpdateVerb implements AnsweringVerb {
         ServedResource resource = request.resource();
         ResourceKey key = request.key();
         ResponseSerializer renderer =
-                services.renderers().choose(resource, request.headers().accept(), request.query());
+                services.renderers().choose(resource, request.headers().accept(), request.query(), request.caller());
         WriteOptions options =
                 request.writeOptions("UpdateOptions", false, services.clock().instant());
         ObjectDecoder.Decoded decoded = Bodies.decode(request, options.fieldValidation());

@@ -7,6 +7,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.codec.ObjectDecoder.Decoded;
 import dev.troupe.api.defaults.Defaults;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.NormalForm;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
@@ -39,6 +40,11 @@ public record BuiltInFormat(KindDefinition kind, String typeName) implements Obj
     @Override
     public Decoded check(ObjectNode tree, FieldValidation validation) {
         return DECODER.check(tree, typeName, validation);
+    }
+
+    @Override
+    public EmptyParts emptyParts() {
+        return EmptyParts.of(typeName);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldValidation;
 import dev.troupe.api.codec.ObjectDecoder.Decoded;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,11 @@ public interface ObjectFormat {
 
     /** Checks a tree as {@link #decode} checks a body, for trees after a patch. Returns a new tree. */
     Decoded check(ObjectNode tree, FieldValidation validation);
+
+    /** What clients see of an object even if it is stored without. */
+    default EmptyParts emptyParts() {
+        return EmptyParts.NONE;
+    }
 
     /** Normalizes the values of an object, and adds defaults. Applying it again changes nothing. */
     void complete(ObjectNode object);

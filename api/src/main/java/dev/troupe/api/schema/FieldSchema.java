@@ -101,6 +101,11 @@ public final class FieldSchema implements Schema {
         return known;
     }
 
+    /** The elements of the innermost list or map; the field itself if it is neither. */
+    FieldSchema innermost() {
+        return shape.items == null ? this : shape.items.innermost();
+    }
+
     @Override
     public Type type() {
         return shape.type;

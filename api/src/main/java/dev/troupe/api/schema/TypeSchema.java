@@ -1,5 +1,6 @@
 package dev.troupe.api.schema;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,6 +72,10 @@ public final class TypeSchema implements Schema {
     /** The field of that name, null if the type has none. */
     public @Nullable FieldSchema field(String fieldName) {
         return fields.get(fieldName);
+    }
+
+    Collection<FieldSchema> fields() {
+        return fields.values();
     }
 
     /** The field with that number in protobuf, null if the type has none. */

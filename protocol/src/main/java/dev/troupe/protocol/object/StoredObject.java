@@ -5,9 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.schema.EmptyParts;
+import dev.troupe.api.schema.TextGaps;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One API object as the cluster stores it. The JSON text is kept as bytes, so that watches, lists and rows can copy it
@@ -18,8 +22,14 @@ import java.util.Objects;
  * @param revision the position of the row that stored it, its {@code resourceVersion}; 0 before the commit
  * @param header the fields for routing and selection
  * @param body the JSON text without resourceVersion, made by {@link #of(ResourceKey, ObjectNode)}
+ * @param gaps remembers the result of {@link #gaps(EmptyParts)}; is neither stored nor sent
  */
-public record StoredObject(ResourceKey key, long revision, ObjectHeader header, byte[] body) {
+public record StoredObject(
+        ResourceKey key,
+        long revision,
+        ObjectHeader header,
+        byte[] body,
+        @JsonIgnore AtomicReference<@Nullable TextGaps> gaps) {
     /** Each body begins with it. */
     private static final byte[] API_VERSION = "{\"apiVersion\":\"".getBytes(StandardCharsets.UTF_8);
 
@@ -32,6 +42,14 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
     private static final int MOST_DIGITS = 19;
 
     private static final byte[] METADATA = "\"metadata\":{".getBytes(StandardCharsets.UTF_8);
+
+    public StoredObject {
+        gaps = Objects.requireNonNullElseGet(gaps, AtomicReference::new);
+    }
+
+    public StoredObject(ResourceKey key, long revision, ObjectHeader header, byte[] body) {
+        this(key, revision, header, body, new AtomicReference<>());
+    }
 
     /** Creates the object from a tree, without the tree's resourceVersion. Does not keep the tree. */
     public static StoredObject of(ResourceKey key, ObjectNode tree) {
@@ -59,7 +77,7 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
 
     /** The same object with its revision after the commit. */
     public StoredObject at(long revision) {
-        return new StoredObject(key, revision, header, body);
+        return new StoredObject(key, revision, header, body, gaps);
     }
 
     /** The version of its kind in which it is stored: {@code apps/v1}. */
@@ -86,9 +104,28 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
     /** The JSON text with its resourceVersion. */
     @JsonIgnore
     public byte[] json() {
-        byte[] json = new byte[jsonLength()];
-        copyJson(json, 0);
+        return json(TextGaps.NONE);
+    }
+
+    /** The JSON text with its resourceVersion and the parts that it lacks. */
+    public byte[] json(TextGaps missing) {
+        byte[] json = new byte[jsonLength() + missing.length()];
+        copyJson(missing, json, 0);
         return json;
+    }
+
+    /**
+     * The empty parts that the body lacks. Only the first call searches for them.
+     *
+     * @param parts those of the type in which the object is stored
+     */
+    public TextGaps gaps(EmptyParts parts) {
+        TextGaps known = parts == EmptyParts.NONE ? TextGaps.NONE : gaps.get();
+        if (known == null) {
+            known = parts.gapsIn(body);
+            gaps.set(known);
+        }
+        return known;
     }
 
     /** The length of {@link #json()} in bytes. */
@@ -97,12 +134,12 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
     }
 
     /**
-     * Copies {@link #json()} into a larger text, as a list.
+     * Copies {@link #json(TextGaps)} into a larger text, as a list.
      *
      * @param at the index of the first byte
      * @return the index after the last byte
      */
-    public int copyJson(byte[] target, int at) {
+    public int copyJson(TextGaps missing, byte[] target, int at) {
         int split = metadataStart();
         int next = append(body, 0, split, target, at);
         next = append(RESOURCE_VERSION, 0, RESOURCE_VERSION.length, target, next);
@@ -113,7 +150,7 @@ public record StoredObject(ResourceKey key, long revision, ObjectHeader header, 
             rest /= DECIMAL;
         }
         end = append(RESOURCE_VERSION_END, 0, RESOURCE_VERSION_END.length, target, end);
-        return append(body, split, body.length, target, end);
+        return missing.copy(body, split, target, end);
     }
 
     private static int append(byte[] from, int start, int end, byte[] target, int at) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.schema.TextGaps;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ class StoredObjectTest {
         assertThat(new String(object.json(), StandardCharsets.UTF_8)).isEqualTo(json);
 
         byte[] target = new byte[object.jsonLength() + 2];
-        assertThat(object.copyJson(target, 1)).isEqualTo(target.length - 1);
+        assertThat(object.copyJson(TextGaps.NONE, target, 1)).isEqualTo(target.length - 1);
         assertThat(new String(target, 1, object.jsonLength(), StandardCharsets.UTF_8))
                 .isEqualTo(json);
     }

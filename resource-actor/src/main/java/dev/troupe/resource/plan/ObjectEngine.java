@@ -336,6 +336,7 @@ public final class ObjectEngine {
         }
         GatedFields.drop(kind, before, next);
         format.complete(next);
+        format.emptyParts().removeAdded(before, next);
         if (!isStatus) {
             rules.grant(next, granted);
         }

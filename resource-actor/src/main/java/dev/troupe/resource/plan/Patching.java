@@ -47,7 +47,7 @@ final class Patching {
             return new Patched(serverSide(current, config.object(), patch, now), config.warnings());
         }
         ObjectNode patched = switch (patch.type()) {
-            case JSON -> json(current, patch.body());
+            case JSON -> json(format.emptyParts().add(current), patch.body());
             case MERGE -> Patches.merge(current, patch.body());
             case STRATEGIC -> Patches.strategic(current, patch.body(), schema);
             case APPLY -> throw new IllegalStateException("handled above");

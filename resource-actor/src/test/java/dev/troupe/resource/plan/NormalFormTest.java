@@ -117,6 +117,60 @@ class NormalFormTest {
         });
     }
 
+    @ParameterizedTest
+    @MethodSource("samples")
+    void anObjectThatIsSentBackWithItsEmptyPartsIsNotChanged(Sample sample) {
+        Engine engine = new Engine(sample);
+        StoredObject stored = engine.write(null, Way.REPLACE, sample.object(), NOW);
+        ObjectNode shown = (ObjectNode)
+                Json.read(stored.json(stored.gaps(sample.kind().format().emptyParts())));
+        for (Way way : List.of(Way.REPLACE, Way.MERGE_PATCH, Way.JSON_PATCH)) {
+            assertThat(engine.write(stored, way, shown, NOW.plusSeconds(5)))
+                    .as("%s", way)
+                    .isSameAs(stored);
+        }
+    }
+
+    @Test
+    void scalingByAnUpdateLeavesTheStoredTemplateAsItIs() {
+        ObjectNode manifest = (ObjectNode) Json.read("""
+            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"a","namespace":"b"},
+             "spec":{"selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},"spec":{
+              "containers":[{"name":"c","image":"i",
+                             "livenessProbe":{"httpGet":{"port":80,"httpHeaders":[{"name":"Empty"}]}}}]}}}}""");
+        Sample sample = new Sample(Kinds.builtIn().get("deployments.apps"), manifest);
+        Engine engine = new Engine(sample);
+        StoredObject stored = engine.write(null, Way.REPLACE, manifest, NOW);
+        ObjectNode shown = sample.kind().format().emptyParts().add(stored.tree());
+        assertThat(shown.at("/spec/template")).isNotEqualTo(stored.view().at("/spec/template"));
+
+        Json.child(shown, "spec").put("replicas", 3);
+        JsonNode scaled = engine.write(stored, Way.REPLACE, shown, NOW).view();
+        assertThat(scaled.at("/spec/replicas").asInt()).isEqualTo(3);
+        assertThat(scaled.at("/spec/template")).isEqualTo(stored.view().at("/spec/template"));
+    }
+
+    @Test
+    void aJsonPatchAddsBelowAnEmptyPart() throws IOException {
+        Sample sample = samples().stream()
+                .filter(each -> each.kind().kind().equals("CronJob"))
+                .findFirst()
+                .orElseThrow();
+        Engine engine = new Engine(sample);
+        StoredObject stored = engine.write(null, Way.REPLACE, sample.object(), NOW);
+        assertThat(stored.view().at("/spec/jobTemplate/spec/template/metadata").isMissingNode())
+                .isTrue();
+        byte[] patch = Json.write(Json.read("""
+            [{"op":"add","path":"/spec/jobTemplate/spec/template/metadata/labels","value":{"team":"a"}}]"""));
+        Decision decision = engine.engine.decide(
+                stored, new WriteRequest.Patch(engine.key, "", PatchType.JSON, patch, Decisions.OPTIONS), NOW);
+        assertThat(Decisions.committed(decision, 2)
+                        .view()
+                        .at("/spec/jobTemplate/spec/template/metadata/labels/team")
+                        .asText())
+                .isEqualTo("a");
+    }
+
     /** The object without the fields that describe its writes. */
     private static JsonNode content(StoredObject object) {
         ObjectNode tree = (ObjectNode) Json.read(object.body());

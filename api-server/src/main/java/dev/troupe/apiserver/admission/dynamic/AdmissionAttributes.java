@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +64,26 @@ public record AdmissionAttributes(
         return requested().key();
     }
 
-    /** The object in another version; null if there is none. */
+    /** The object in another version, as clients see it; null if there is none. */
     public static @Nullable ObjectNode as(ResourceType type, @Nullable ObjectNode object) {
-        return object == null || !type.conversion().changes()
+        EmptyParts parts = EmptyParts.of(type.schema());
+        return object == null || !type.conversion().changes() && parts == EmptyParts.NONE
                 ? object
-                : type.conversion().toServed(object.deepCopy());
+                : parts.add(type.conversion().toServed(object.deepCopy()));
+    }
+
+    /**
+     * The opposite of {@link #as}.
+     *
+     * @param before the object that was given to that method
+     * @param changed what a webhook or policy has made of its result
+     */
+    public static ObjectNode stored(ResourceType type, @Nullable ObjectNode before, ObjectNode changed) {
+        EmptyParts parts = EmptyParts.of(type.schema());
+        if (before != null && parts != EmptyParts.NONE) {
+            parts.removeAdded(type.conversion().toServed(before.deepCopy()), changed);
+        }
+        return type.conversion().toStored(changed);
     }
 
     /**
