@@ -29,7 +29,7 @@ make_program() {
   "$JAVA_HOME/bin/jlink" --add-modules "$modules" --no-header-files --no-man-pages --output "$program/runtime"
   find "$program/runtime" -type f \( -name '*.so' -o -path '*/bin/*' -o -name jexec -o -name jspawnhelper \) \
     -exec strip --strip-unneeded {} +
-  # Java uses the CA certificates of the target machine, not those of the build machine.
+  # The CAs of the build machine stay out. Troupe reads the target machine's bundle, and this store if there is one.
   ln -sf /etc/ssl/certs/java/cacerts "$program/runtime/lib/security/cacerts"
   chmod -R u+w,go=rX "$program"
   say "preparing the JVM's cache (takes about a minute)"

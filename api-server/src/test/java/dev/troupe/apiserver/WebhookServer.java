@@ -25,7 +25,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /** An HTTPS server with webhooks, each under its own path. */
-final class WebhookServer implements AutoCloseable {
+public final class WebhookServer implements AutoCloseable {
     /** The requests of all webhooks, as they have arrived. */
     final BlockingQueue<JsonNode> requests = new LinkedBlockingQueue<>();
 
@@ -37,8 +37,8 @@ final class WebhookServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
 
-    WebhookServer(String address) throws Exception {
-        Identity identity = authority.server("hook", List.of(address, "hook.default.svc"), Instant.now());
+    public WebhookServer(String address) throws Exception {
+        Identity identity = authority.server("hook", List.of(address, "hook.default.svc", "hook.test"), Instant.now());
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(identity.keyManagers(), null, null);
         server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
@@ -46,6 +46,15 @@ final class WebhookServer implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();
+    }
+
+    /** At an address that an endpoint of a Service may have. */
+    public static WebhookServer asPod() throws Exception {
+        return new WebhookServer(ProxyTest.address());
+    }
+
+    public String address() {
+        return server.getAddress().getHostString();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -64,7 +73,7 @@ final class WebhookServer implements AutoCloseable {
     }
 
     /** Answers with any text. */
-    void answer(String path, Function<JsonNode, String> answer) {
+    public void answer(String path, Function<JsonNode, String> answer) {
         answers.put(path, answer);
     }
 
@@ -85,11 +94,11 @@ final class WebhookServer implements AutoCloseable {
                 + Base64.getEncoder().encodeToString(operations.getBytes(StandardCharsets.UTF_8)) + "\"}";
     }
 
-    int port() {
+    public int port() {
         return server.getAddress().getPort();
     }
 
-    String caBundle() {
+    public String caBundle() {
         return Base64.getEncoder()
                 .encodeToString(authority.self().certificatePem().getBytes(StandardCharsets.UTF_8));
     }

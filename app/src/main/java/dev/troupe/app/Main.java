@@ -96,6 +96,8 @@ public sealed class Main implements Runnable {
             // Before anything logs: commands print messages for users; log messages are for a node's log.
             System.setProperty("troupe.log-level", "WARN");
         }
+        // Before the JDK's HTTP client is loaded: otherwise it withholds the password in HTTPS_PROXY from the proxy.
+        System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
         int exitCode = arguments.length == 2 && arguments[0].equals("node-run") && !arguments[1].startsWith("-")
                 ? runNode(arguments[1])
                 : commandLine(needed(arguments)).execute(arguments);

@@ -19,6 +19,7 @@ import dev.troupe.apiserver.admission.webhook.WebhookClient;
 import dev.troupe.apiserver.admission.webhook.Webhooks;
 import dev.troupe.apiserver.resource.Conversions;
 import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.pki.Egress;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -58,7 +59,7 @@ public final class AdmissionChain implements ObjectClient {
      * @param authorizer answers the expressions of policies
      */
     public static HookTable hooks(ObjectClient entities, ChangeFeed feed, Kinds kinds, Authorizer authorizer) {
-        WebhookClient webhooks = new WebhookClient(feed);
+        WebhookClient webhooks = new WebhookClient(feed, Egress.ofProcess());
         Conversions conversions = new Conversions(new ConversionWebhook(webhooks));
         ExpressionInputs inputs = new ExpressionInputs(new NamespaceLookup(entities, feed), authorizer);
         return new HookTable(

@@ -6,16 +6,15 @@ import dev.troupe.apiserver.security.Tls;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxySettings;
 import dev.troupe.httpproxy.ReverseProxy;
+import dev.troupe.pki.Egress;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,8 +48,8 @@ final class RemoteServer {
     private void secure(HttpClientOptions options, boolean nativeTls) {
         Tls.show(options, identity::client, nativeTls);
         options.setTrustAll(api.insecure()).setVerifyHost(!api.insecure());
-        if (!api.authorities().isEmpty()) {
-            options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(api.authorities())));
+        if (!api.insecure()) {
+            options.setTrustOptions(Tls.trust(api.authorities(), Egress.ofProcess()));
         }
     }
 

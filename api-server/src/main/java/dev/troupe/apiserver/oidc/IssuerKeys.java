@@ -2,6 +2,7 @@ package dev.troupe.apiserver.oidc;
 
 import com.nimbusds.jose.jwk.JWK;
 import dev.troupe.api.Failures;
+import dev.troupe.pki.Egress;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,7 +102,7 @@ final class IssuerKeys {
 
     private void fetchNow(CompletableFuture<Void> ended) {
         try {
-            List<JWK> fetched = KeyFetch.keys(issuer);
+            List<JWK> fetched = KeyFetch.keys(issuer, Egress.ofProcess());
             if (!fetched.equals(keys) || !problem.isEmpty()) {
                 LOG.info("{} has {} keys", issuer.url(), fetched.size());
             }

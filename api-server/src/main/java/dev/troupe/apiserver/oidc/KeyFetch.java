@@ -7,6 +7,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.pki.Egress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -14,9 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Fetches an issuer's public keys: its discovery document contains their address. */
 final class KeyFetch {
@@ -40,10 +36,13 @@ final class KeyFetch {
      *
      * @throws IOException with the cause if the issuer does not answer, or not as expected
      */
-    static List<JWK> keys(Issuer issuer) throws IOException, InterruptedException {
-        HttpClient client = client(issuer.authorities());
+    static List<JWK> keys(Issuer issuer, Egress egress) throws IOException, InterruptedException {
+        HttpClient client = egress.client(issuer.authorities())
+                .connectTimeout(PATIENCE)
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build();
         try {
-            JsonNode discovery = Json.read(get(client, issuer.discoveryUrl()));
+            JsonNode discovery = Json.read(get(client, egress, issuer.discoveryUrl()));
             String named = Json.text(discovery, "issuer");
             if (!named.equals(issuer.url())) {
                 throw new IOException(issuer.discoveryUrl() + " is the document of another issuer: \"" + named + '"');
@@ -52,7 +51,7 @@ final class KeyFetch {
             if (!address.startsWith("https://")) {
                 throw new IOException(issuer.discoveryUrl() + " has no jwks_uri with https: \"" + address + '"');
             }
-            List<JWK> keys = JWKSet.parse(get(client, address)).getKeys().stream()
+            List<JWK> keys = JWKSet.parse(get(client, egress, address)).getKeys().stream()
                     .filter(AsymmetricJWK.class::isInstance)
                     .filter(key -> key.getKeyUse() == null || key.getKeyUse().equals(KeyUse.SIGNATURE))
                     .map(JWK::toPublicJWK)
@@ -68,47 +67,23 @@ final class KeyFetch {
         }
     }
 
-    private static String get(HttpClient client, String address) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(address))
-                .header("Accept", "application/json")
-                .build();
+    private static String get(HttpClient client, Egress egress, String address)
+            throws IOException, InterruptedException {
+        URI url = URI.create(address);
+        HttpRequest request =
+                egress.request(url).header("Accept", "application/json").build();
         CompletableFuture<HttpResponse<String>> sent =
                 client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MOST_BYTES));
         try {
             HttpResponse<String> response = sent.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             if (response.statusCode() != OK) {
-                throw new IOException(address + " answers " + response.statusCode());
+                throw new IOException(egress.describe(url) + " answers " + response.statusCode());
             }
             return response.body();
         } catch (ExecutionException e) {
-            throw new IOException(address + ": " + Failures.text(e), e);
+            throw new IOException(egress.describe(url) + ": " + Failures.text(e), e);
         } catch (TimeoutException e) {
-            throw new IOException(address + " has not answered within " + PATIENCE.toSeconds() + " s", e);
-        }
-    }
-
-    private static HttpClient client(List<X509Certificate> authorities) throws IOException {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().connectTimeout(PATIENCE).followRedirects(HttpClient.Redirect.NORMAL);
-        return authorities.isEmpty()
-                ? builder.build()
-                : builder.sslContext(trusting(authorities)).build();
-    }
-
-    private static SSLContext trusting(List<X509Certificate> authorities) throws IOException {
-        try {
-            KeyStore trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            for (X509Certificate authority : authorities) {
-                trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot trust the issuer's certificateAuthority: " + Failures.text(e), e);
+            throw new IOException(egress.describe(url) + " has not answered within " + PATIENCE.toSeconds() + " s", e);
         }
     }
 }

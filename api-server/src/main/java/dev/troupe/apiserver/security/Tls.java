@@ -1,13 +1,17 @@
 package dev.troupe.apiserver.security;
 
 import dev.troupe.httpproxy.TlsSuites;
+import dev.troupe.pki.Egress;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.ShownIdentity;
 import io.netty.handler.ssl.OpenSsl;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TCPSSLOptions;
+import io.vertx.core.net.TrustOptions;
 import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 
@@ -32,6 +36,13 @@ public final class Tls {
     public static void showWithAuthority(
             TCPSSLOptions options, Supplier<Identity> identity, X509Certificate authority, boolean nativeTls) {
         show(options, new ShownIdentity(identity, authority), nativeTls);
+    }
+
+    /** @param authorities the only CAs to trust, as PEM text; empty for the machine's */
+    public static TrustOptions trust(String authorities, Egress egress) {
+        return authorities.isEmpty()
+                ? TrustOptions.wrap(egress.trust())
+                : new PemTrustOptions().addCertValue(Buffer.buffer(authorities));
     }
 
     private static void show(TCPSSLOptions options, ShownIdentity shown, boolean nativeTls) {

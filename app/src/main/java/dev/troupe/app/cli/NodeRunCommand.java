@@ -6,7 +6,9 @@ import dev.troupe.app.node.NodeFile;
 import dev.troupe.app.node.NodeServer;
 import dev.troupe.app.tracing.TracingSettings;
 import dev.troupe.node.adapter.NodeCgroup;
+import dev.troupe.protocol.network.ProxyRules;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,7 @@ public final class NodeRunCommand implements Callable<Integer> {
         Config config = NodeFile.settings(file);
         try {
             NodeLogEncoder.configure(config);
+            ProxyRules.excludeCluster(insideCluster(config));
             TracingSettings.apply(config);
             NodeCgroup.joinUnlessManaged(
                     Path.of(config.getString("troupe.node.cgroup-mount")), config.getString("troupe.node.cgroup-root"));
@@ -44,5 +47,14 @@ public final class NodeRunCommand implements Callable<Integer> {
             Runtime.getRuntime().halt(1);
         }
         return KEEPS_RUNNING;
+    }
+
+    /** The addresses and names of pods and Services, in the format of {@code NO_PROXY}. */
+    private static List<String> insideCluster(Config config) {
+        return List.of(
+                config.getString("troupe.joining.pod-cidr"),
+                config.getString("troupe.joining.service-cidr"),
+                ".svc",
+                ".svc." + config.getString("troupe.node.cluster-domain"));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.YamlDocuments;
+import dev.troupe.pki.Egress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -41,16 +42,18 @@ public final class ManifestFile {
     }
 
     private static byte[] download(String url) throws IOException {
-        try (HttpClient client = HttpClient.newBuilder()
+        Egress egress = Egress.ofProcess();
+        URI address = URI.create(url);
+        try (HttpClient client = egress.client(List.of())
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .connectTimeout(TIMEOUT)
                 .build()) {
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).build();
-            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpRequest request = egress.request(address).timeout(TIMEOUT).build();
+            HttpResponse<InputStream> response = send(client, request, egress);
             try (InputStream body = response.body()) {
                 if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-                    throw new IOException(url + ": the server answered with the status " + response.statusCode());
+                    throw new IOException(egress.describe(address) + ": the server answered with the status "
+                            + response.statusCode());
                 }
                 byte[] content = body.readNBytes(MOST_BYTES + 1);
                 if (content.length > MOST_BYTES) {
@@ -61,6 +64,15 @@ public final class ManifestFile {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(url + ": interrupted", e);
+        }
+    }
+
+    private static HttpResponse<InputStream> send(HttpClient client, HttpRequest request, Egress egress)
+            throws IOException, InterruptedException {
+        try {
+            return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        } catch (IOException e) {
+            throw new IOException(egress.describe(request.uri()) + ": " + Failures.text(e), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.app.tracing;
 
+import dev.troupe.pki.Egress;
 import dev.troupe.protocol.trace.TraceSpan;
 import dev.troupe.protocol.trace.Tracer;
 import io.opentelemetry.api.common.Attributes;
@@ -12,10 +13,13 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
+import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporterBuilder;
+import io.opentelemetry.sdk.common.export.ProxyOptions;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +38,9 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
     }
 
     /** @param node this node's name */
-    static OtlpTracer start(TracingSettings settings, String node) {
+    static OtlpTracer start(TracingSettings settings, String node, Egress egress) {
         ExporterLog.install();
-        OtlpHttpSpanExporter exporter = OtlpHttpSpanExporter.builder()
-                .setEndpoint(settings.address().toString())
-                .build();
+        OtlpHttpSpanExporter exporter = exporter(settings.address(), egress);
         Sampler unasked = settings.samplingRatePerMillion() == 0
                 ? Sampler.alwaysOff()
                 : Sampler.traceIdRatioBased((double) settings.samplingRatePerMillion() / TracingSettings.MILLION);
@@ -52,6 +54,17 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
                 .setResource(resource)
                 .addSpanProcessor(BatchSpanProcessor.builder(exporter).build())
                 .build());
+    }
+
+    private static OtlpHttpSpanExporter exporter(URI collector, Egress egress) {
+        OtlpHttpSpanExporterBuilder exporter = OtlpHttpSpanExporter.builder()
+                .setEndpoint(collector.toString())
+                .setProxy(ProxyOptions.create(egress.proxies()));
+        egress.proxyHeaders(collector).forEach(exporter::addHeader);
+        if (collector.getScheme().equals("https")) {
+            exporter.setSslContext(Egress.context(egress.trust()), egress.trust());
+        }
+        return exporter.build();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.troupe.app.tracing;
 
 import com.typesafe.config.Config;
+import dev.troupe.pki.Egress;
 import dev.troupe.protocol.trace.Tracing;
 import java.net.URI;
 
@@ -37,7 +38,7 @@ public record TracingSettings(String endpoint, int samplingRatePerMillion) {
     public static void apply(Config root) {
         TracingSettings settings = from(root);
         if (!settings.endpoint.isEmpty()) {
-            OtlpTracer tracer = OtlpTracer.start(settings, root.getString("troupe.node.name"));
+            OtlpTracer tracer = OtlpTracer.start(settings, root.getString("troupe.node.name"), Egress.ofProcess());
             Runtime.getRuntime().addShutdownHook(new Thread(tracer::close, "troupe-traces"));
             Tracing.use(tracer);
         }

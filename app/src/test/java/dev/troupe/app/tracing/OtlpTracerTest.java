@@ -6,9 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.tracing.OtlpReceiver.Received;
+import dev.troupe.pki.Egress;
+import dev.troupe.protocol.network.ProxyRules;
 import dev.troupe.protocol.trace.TraceSpan;
+import dev.troupe.testkit.ForwardProxy;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +34,8 @@ class OtlpTracerTest {
     }
 
     private OtlpTracer tracer(int samplingRatePerMillion) {
-        return OtlpTracer.start(new TracingSettings(receiver.endpoint(), samplingRatePerMillion), "node-1");
+        return OtlpTracer.start(
+                new TracingSettings(receiver.endpoint(), samplingRatePerMillion), "node-1", Egress.ofProcess());
     }
 
     /** On a busy machine they arrive after the tracer is closed. */
@@ -52,6 +57,20 @@ class OtlpTracerTest {
         assertThat(request).isEqualTo(new Received("POST", TRACE, request.id(), CLIENT, List.of()));
         assertThat(spans.getFirst().parent()).isEqualTo(request.id());
         assertThat(spans.getFirst().trace()).isEqualTo(TRACE);
+    }
+
+    @Test
+    void sendsThroughTheProxy() throws IOException {
+        String collector = "http://collector.test:"
+                + new TracingSettings(receiver.endpoint(), 0).address().getPort();
+        try (ForwardProxy proxy = new ForwardProxy()) {
+            Egress egress = new Egress(new ProxyRules(Map.of("HTTP_PROXY", proxy.url()), List.of()), Map.of());
+            try (OtlpTracer tracer = OtlpTracer.start(new TracingSettings(collector, ALL), "node-1", egress)) {
+                tracer.request("POST", null, true).end();
+            }
+            assertThat(received(1).getFirst().name()).isEqualTo("POST");
+            assertThat(proxy.passed()).containsExactly("POST " + collector + "/v1/traces");
+        }
     }
 
     @Test

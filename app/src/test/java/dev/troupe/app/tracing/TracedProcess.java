@@ -1,6 +1,7 @@
 package dev.troupe.app.tracing;
 
 import dev.troupe.app.tracing.OtlpReceiver.Received;
+import dev.troupe.pki.Egress;
 import dev.troupe.protocol.trace.Tracing;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Traces all requests of this process while it is open. */
 public final class TracedProcess implements AutoCloseable {
     private final OtlpReceiver collector = new OtlpReceiver();
-    private final OtlpTracer tracer =
-            OtlpTracer.start(new TracingSettings(collector.endpoint(), TracingSettings.MILLION), "test");
+    private final OtlpTracer tracer = OtlpTracer.start(
+            new TracingSettings(collector.endpoint(), TracingSettings.MILLION), "test", Egress.ofProcess());
 
     public TracedProcess() throws IOException {
         Tracing.use(tracer);

@@ -1,5 +1,6 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.api.Failures;
 import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
@@ -74,8 +75,9 @@ public final class ContainerdProcess implements AutoCloseable {
         ociRuntime = runtime.name();
         boolean changed = folder.prepare(runtime);
         Optional<ProcessHandle> running = folder.running();
-        if (running.isPresent() && changed) {
-            LOG.info("containerd's configuration has changed, restarting it; its containers keep running");
+        if (running.isPresent() && (changed || hasOtherProxies(running.get()))) {
+            LOG.info(
+                    "containerd's configuration or environment has changed, restarting it; its containers keep running");
             end(running.get());
             running = Optional.empty();
         }
@@ -84,6 +86,15 @@ public final class ContainerdProcess implements AutoCloseable {
         awaitAnswer();
         supervised = true;
         watch(process.get());
+    }
+
+    private static boolean hasOtherProxies(ProcessHandle running) {
+        try {
+            return !Programs.fetchesAlike(running);
+        } catch (IOException e) {
+            LOG.warn("cannot read containerd's environment, so it keeps its proxies: {}", Failures.text(e));
+            return false;
+        }
     }
 
     /** The process id of containerd while it runs. */

@@ -1,9 +1,15 @@
 package dev.troupe.protocol.process;
 
+import dev.troupe.protocol.network.ProxyRules;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Starts all programs of the host. They receive only the environment variables that they need: the environment of the
@@ -43,7 +49,21 @@ public final class Programs {
 
     /** A program that also downloads, as containerd does images. */
     public static ProcessBuilder fetching(List<String> command) {
-        return keeping(command, name -> isUsual(name) || OUTSIDE.contains(name));
+        ProcessBuilder builder = keeping(command, name -> isUsual(name) || OUTSIDE.contains(name));
+        ProxyRules.excludeClusterIn(builder.environment());
+        return builder;
+    }
+
+    /** Whether a running program has the proxies and CAs that {@link #fetching} would give it now. */
+    public static boolean fetchesAlike(ProcessHandle running) throws IOException {
+        byte[] variables = Files.readAllBytes(Path.of("/proc", Long.toString(running.pid()), "environ"));
+        Set<String> has = Arrays.stream(new String(variables, StandardCharsets.UTF_8).split("\0"))
+                .filter(variable -> OUTSIDE.contains(variable.split("=", 2)[0]))
+                .collect(Collectors.toSet());
+        return has.equals(fetching(List.of()).environment().entrySet().stream()
+                .filter(variable -> OUTSIDE.contains(variable.getKey()))
+                .map(variable -> variable.getKey() + '=' + variable.getValue())
+                .collect(Collectors.toSet()));
     }
 
     /** A JVM that runs Troupe, with the variables that its own child programs need. */

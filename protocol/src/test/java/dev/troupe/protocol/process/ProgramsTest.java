@@ -2,6 +2,7 @@ package dev.troupe.protocol.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.protocol.network.ProxyRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,6 +28,31 @@ class ProgramsTest {
     @Test
     void whatFetchesImagesKnowsTheProxies() throws Exception {
         assertThat(seenBy("fetching")).containsOnlyKeys("PATH", "LC_ALL", "HTTPS_PROXY", "no_proxy");
+    }
+
+    @Test
+    void aNodeKeepsItsContainerdFromTheProxyInsideTheCluster() throws Exception {
+        assertThat(seenBy("in-cluster")).containsEntry("NO_PROXY", "10.0.0.0/8,172.20.0.0/16,.svc");
+    }
+
+    @Test
+    void noticesThatARunningProgramHasOtherProxies() throws Exception {
+        ProcessBuilder builder = Programs.fetching(List.of("cat"));
+        Process same = builder.start();
+        builder.environment().put("HTTPS_PROXY", "http://former.test:3128");
+        Process other = builder.start();
+        try {
+            for (Process running : List.of(same, other)) {
+                running.getOutputStream().write(1);
+                running.getOutputStream().flush();
+                assertThat(running.getInputStream().read()).isEqualTo(1);
+            }
+            assertThat(Programs.fetchesAlike(same.toHandle())).isTrue();
+            assertThat(Programs.fetchesAlike(other.toHandle())).isFalse();
+        } finally {
+            same.destroy();
+            other.destroy();
+        }
     }
 
     @Test
@@ -62,6 +88,10 @@ class ProgramsTest {
             ProcessBuilder builder = switch (arguments[0]) {
                 case "local" -> Programs.local(command);
                 case "fetching" -> Programs.fetching(command);
+                case "in-cluster" -> {
+                    ProxyRules.excludeCluster(List.of("172.20.0.0/16", ".svc"));
+                    yield Programs.fetching(command);
+                }
                 default -> Programs.node(command);
             };
             System.exit(builder.inheritIO().start().waitFor());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host the name in its certificate
  * @param service its Service; null if the host is to be resolved
- * @param authorities the trusted CA certificates as PEM text; empty for those of the JVM
+ * @param authorities the trusted CA certificates as PEM text; empty for the machine's
  */
 record WebhookAddress(
         String host, int port, String path, @Nullable ResourceKey service, String authorities) {

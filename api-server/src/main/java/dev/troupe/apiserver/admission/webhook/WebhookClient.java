@@ -1,9 +1,12 @@
 package dev.troupe.apiserver.admission.webhook;
 
 import dev.troupe.apiserver.limit.Bytes;
+import dev.troupe.apiserver.security.Tls;
 import dev.troupe.apiserver.stream.DialFailure;
 import dev.troupe.httpproxy.EventLoops;
+import dev.troupe.pki.Egress;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.HttpProxy;
 import dev.troupe.protocol.network.ServiceEndpoints;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,8 +19,10 @@ import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -25,6 +30,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -48,6 +54,7 @@ public final class WebhookClient {
     private static final int MOST_AUTHORITIES = 200;
 
     private final WebhookServices services;
+    private final Egress egress;
     private final Map<String, HttpClient> byAuthorities = new ConcurrentHashMap<>();
 
     /** Started at the first call, and shared by all clients of a node. */
@@ -55,7 +62,8 @@ public final class WebhookClient {
         static final Vertx VERTX = EventLoops.startForClients(1);
     }
 
-    public WebhookClient(ChangeFeed feed) {
+    public WebhookClient(ChangeFeed feed, Egress egress) {
+        this.egress = egress;
         this.services = new WebhookServices(feed);
     }
 
@@ -96,10 +104,25 @@ public final class WebhookClient {
             ServiceEndpoints.Address endpoint = services.endpoint(address.service(), address.port());
             options.setServer(SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()));
         }
+        proxy(address).ifPresent(proxy -> options.setProxyOptions(options(proxy)));
         if (traceparent != null) {
             options.putHeader("traceparent", traceparent);
         }
         return options;
+    }
+
+    /** A Service is inside the cluster. */
+    private Optional<HttpProxy> proxy(WebhookAddress address) {
+        return address.service() == null
+                ? egress.proxies().proxyFor(true, address.host(), address.port())
+                : Optional.empty();
+    }
+
+    private static ProxyOptions options(HttpProxy proxy) {
+        ProxyOptions options = new ProxyOptions().setHost(proxy.host()).setPort(proxy.port());
+        return proxy.user().isEmpty()
+                ? options
+                : options.setUsername(proxy.user()).setPassword(proxy.password());
     }
 
     private Answer post(WebhookAddress address, RequestOptions options, byte[] body, long end) {
@@ -178,14 +201,12 @@ public final class WebhookClient {
                     .setTcpNoDelay(true)
                     .setTcpKeepAlive(true)
                     .setKeepAliveTimeout(KEPT_SECONDS);
-            if (!trusted.isEmpty()) {
-                options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(trusted)));
-            }
+            options.setTrustOptions(Tls.trust(trusted, egress));
             return Loop.VERTX.createHttpClient(options, new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS));
         });
     }
 
-    private static String text(WebhookAddress address, @Nullable Throwable failure) {
+    private String text(WebhookAddress address, @Nullable Throwable failure) {
         String untrusted = "";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             untrusted = switch (cause) {
@@ -200,6 +221,10 @@ public final class WebhookClient {
         }
         if (!untrusted.isEmpty()) {
             return "tls: failed to verify certificate: x509: " + untrusted;
+        }
+        Optional<HttpProxy> proxy = proxy(address);
+        if (proxy.isPresent() && (failure instanceof ConnectException || failure instanceof UnknownHostException)) {
+            return "proxyconnect tcp: " + DialFailure.text(proxy.get().toString(), failure);
         }
         return failure == null || failure instanceof HttpClosedException
                 ? "EOF"
