@@ -14,10 +14,8 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PublishedTokenKeys;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,29 +24,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Creates the first signing key and a new one every 90 days. Of keys that no token with an expiry needs it keeps the
- * public part, for the tokens in Secrets. Tells all nodes which keys there are.
+ * Creates the first signing key, and its successors by a {@link KeySchedule}. Of keys that no token with an expiry needs
+ * it keeps the public part, for the tokens in Secrets. Tells all nodes which keys there are.
  */
 public final class KeyRotation implements Reconciler<String> {
-    static final Duration SIGNS_FOR = Duration.ofDays(90);
-    private static final Duration LOOK_AGAIN = Duration.ofDays(1);
+    private static final Logger LOG = LoggerFactory.getLogger(KeyRotation.class);
     private static final String KEYS = "keys";
 
     private final ObjectWriter writer;
     private final InstantSource clock;
     private final ControlNodeCipher cipher;
+    private final KeySchedule schedule;
     private final Map<ResourceKey, StoredObject> objects = new HashMap<>();
 
-    KeyRotation(Controller.Context context, ControlNodeCipher cipher) {
+    KeyRotation(Controller.Context context, ControlNodeCipher cipher, KeySchedule schedule) {
+        this.schedule = schedule;
         this.cipher = cipher;
         this.writer = new ObjectWriter(context, "service-account-key-controller");
         this.clock = context.clock();
     }
 
-    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, ControlNodeCipher cipher) {
-        return ReconcileLoop.create(context, new KeyRotation(context, cipher));
+    public static Behavior<ReconcileLoop.Message> create(
+            Controller.Context context, ControlNodeCipher cipher, KeySchedule schedule) {
+        return ReconcileLoop.create(context, new KeyRotation(context, cipher, schedule));
     }
 
     @Override
@@ -84,7 +86,13 @@ public final class KeyRotation implements Reconciler<String> {
         }
         ObjectNode secret = existing.tree();
         List<RSAKey> before = SigningKeys.read(secret, cipher);
-        List<RSAKey> after = rotated(before, now);
+        List<RSAKey> after = schedule.rotated(before, now);
+        if (after.size() > before.size()) {
+            LOG.info(
+                    "the key {} will sign the tokens of service accounts from {}; update copies of /openid/v1/jwks before",
+                    after.getLast().getKeyID(),
+                    SigningKeys.made(after.getLast()));
+        }
         if (!after.equals(before) || !SigningKeys.isEncrypted(secret)) {
             return ReconcileResult.of(writer.merge(
                     SigningKeys.SECRET,
@@ -107,27 +115,8 @@ public final class KeyRotation implements Reconciler<String> {
             return ReconcileResult.of(writer.create(PublishedTokenKeys.KEY, wanted));
         }
         return published.tree().path("data").equals(wanted.path("data"))
-                ? CompletableFuture.completedFuture(ReconcileResult.again(LOOK_AGAIN))
+                ? CompletableFuture.completedFuture(ReconcileResult.again(KeySchedule.PRECISION))
                 : ReconcileResult.of(
                         writer.merge(PublishedTokenKeys.KEY, Json.object().set("data", wanted.path("data"))));
-    }
-
-    /** Removes the private part of a key once its successor has signed for the longest lifetime of a token. */
-    static List<RSAKey> rotated(List<RSAKey> keys, Instant now) {
-        List<RSAKey> next = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            boolean needed = i == keys.size() - 1
-                    || SigningKeys.made(keys.get(i + 1))
-                            .plus(TokenIssuer.LONGEST_LIFETIME)
-                            .plus(LOOK_AGAIN)
-                            .isAfter(now);
-            next.add(needed ? keys.get(i) : keys.get(i).toPublicJWK());
-        }
-        if (next.isEmpty()
-                || !next.getLast().isPrivate()
-                || !SigningKeys.made(next.getLast()).plus(SIGNS_FOR).isAfter(now)) {
-            next.add(SigningKeys.generate(now));
-        }
-        return next;
     }
 }

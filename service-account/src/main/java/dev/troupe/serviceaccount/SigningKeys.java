@@ -46,7 +46,7 @@ public final class SigningKeys {
     private static final String PRIVATE = "private-keys";
     private static final int BITS = 2048;
 
-    /** The time between the creation of a key and its first signature. */
+    /** The time between the issue time of a key and its first signature. */
     private static final Duration SETTLING = Duration.ofMinutes(10);
 
     private final ChangeFeed feed;

@@ -33,8 +33,8 @@ class KeyRotationTest {
 
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
-    private final KeyRotation rotation =
-            new KeyRotation(new Controller.Context(cluster, cluster, new RecordedEvents(), clock), CIPHER);
+    private final KeyRotation rotation = new KeyRotation(
+            new Controller.Context(cluster, cluster, new RecordedEvents(), clock), CIPHER, KeyScheduleTest.USUAL);
 
     /** Shows the objects to the controller and lets it act, until it has nothing more to do. */
     private void settle() {
@@ -76,7 +76,9 @@ class KeyRotationTest {
         ActorTestKit actors = ActorTestKit.create();
         try {
             ActorRef<ReconcileLoop.Message> controller = actors.spawn(KeyRotation.create(
-                    new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system()), CIPHER));
+                    new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system()),
+                    CIPHER,
+                    KeyScheduleTest.USUAL));
             await().until(() -> refused.get() > 0);
             assertThat(trouble(controller)).hasValue("there is no key for tokens yet");
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TokensTest {
+    private static final KeySchedule AT_ONCE = new KeySchedule(Duration.ofDays(90), Duration.ZERO);
     private static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
     private static final ResourceKey APP = new ResourceKey(Resources.SERVICE_ACCOUNTS, "shop", "app");
     private static final ResourceKey POD = new ResourceKey(Resources.PODS, "shop", "web");
@@ -173,8 +174,8 @@ class TokensTest {
     void theTokenOfASecretOutlivesTheUseOfItsKey() {
         String token = secretToken(new TokenIssuer(ISSUER, keys, cluster, clock));
         assertThat(isValid(token)).isTrue();
-        List<RSAKey> later = KeyRotation.rotated(
-                KeyRotation.rotated(List.of(KEY), Instant.EPOCH.plus(Duration.ofDays(90))),
+        List<RSAKey> later = AT_ONCE.rotated(
+                AT_ONCE.rotated(List.of(KEY), Instant.EPOCH.plus(Duration.ofDays(90))),
                 Instant.EPOCH.plus(Duration.ofDays(600)));
         assertThat(later.getFirst().isPrivate()).isFalse();
         cluster.edit(
@@ -202,7 +203,7 @@ class TokensTest {
 
         List<RSAKey> foreign = SigningKeys.read(secret, new ReversingCipher("restored"));
         assertThat(foreign).as("they still verify").containsExactly(KEY.toPublicJWK());
-        assertThat(KeyRotation.rotated(foreign, Instant.EPOCH).getLast().isPrivate())
+        assertThat(AT_ONCE.rotated(foreign, Instant.EPOCH).getLast().isPrivate())
                 .isTrue();
     }
 
@@ -305,7 +306,7 @@ class TokensTest {
     @Test
     void keysOverlapWhileTheyRotate() {
         Instant start = Instant.EPOCH.plus(Duration.ofDays(90));
-        List<RSAKey> two = KeyRotation.rotated(List.of(KEY), start);
+        List<RSAKey> two = AT_ONCE.rotated(List.of(KEY), start);
         assertThat(two).hasSize(2).startsWith(KEY);
         ManualClock now = new ManualClock();
         InMemoryCluster rotated = new InMemoryCluster(now);
@@ -314,8 +315,8 @@ class TokensTest {
         assertThat(both.signing(start.plusSeconds(30)).orElseThrow().getKeyID()).isEqualTo(KEY.getKeyID());
         assertThat(both.signing(start.plus(Duration.ofHours(1))).orElseThrow().getKeyID())
                 .isEqualTo(two.getLast().getKeyID());
-        assertThat(KeyRotation.rotated(two, start.plus(Duration.ofDays(89)))).isEqualTo(two);
-        assertThat(KeyRotation.rotated(two, start.plus(Duration.ofDays(400))))
+        assertThat(AT_ONCE.rotated(two, start.plus(Duration.ofDays(89)))).isEqualTo(two);
+        assertThat(AT_ONCE.rotated(two, start.plus(Duration.ofDays(400))))
                 .as("the private part goes, and tokens of Secrets stay valid")
                 .startsWith(KEY.toPublicJWK());
         assertThat(both.published()).contains(KEY.getKeyID()).doesNotContain("\"d\"");

@@ -33,6 +33,7 @@ import dev.troupe.service.endpoints.EndpointsController;
 import dev.troupe.service.ingress.IngressStatusController;
 import dev.troupe.service.loadbalancer.LoadBalancerIpController;
 import dev.troupe.serviceaccount.KeyRotation;
+import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.serviceaccount.RootCaPublisher;
 import dev.troupe.serviceaccount.TokenSecretController;
 import dev.troupe.storage.binder.EphemeralVolumeController;
@@ -116,7 +117,7 @@ final class ClusterSingletons {
         started.once("flow-schema-controller", FlowSchemaController.create(parts));
         started.once("admission-policy-status", PolicyStatusController.create(parts, kinds));
         String authority = Pem.certificate(pki.authority().self().certificate());
-        started.once("service-account-keys", KeyRotation.create(parts, control.cipher()));
+        started.once("service-account-keys", KeyRotation.create(parts, control.cipher(), KeySchedule.from(config)));
         started.once(
                 "service-account-tokens",
                 TokenSecretController.create(parts, control.accounts().issuer(), authority));

@@ -17,6 +17,7 @@ import dev.troupe.rbac.DefaultRoles;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.rbac.ClusterRoleAggregation;
 import dev.troupe.serviceaccount.KeyRotation;
+import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.serviceaccount.RootCaPublisher;
 import dev.troupe.serviceaccount.ServiceAccountTokens;
 import dev.troupe.serviceaccount.TokenSecretController;
@@ -182,7 +183,7 @@ class ControllerRolesTest {
 
     @Test
     void makesKeysAndTokens() {
-        run(KeyRotation.create(context, ReversingCipher.INSTANCE), "keys");
+        run(KeyRotation.create(context, ReversingCipher.INSTANCE, KeySchedule.from(ConfigFactory.load())), "keys");
         ResourceKey keys = new ResourceKey(Resources.SECRETS, "kube-system", "troupe-service-account-keys");
         await().until(() -> cluster.find(keys).isPresent());
         cluster.create(object("v1", "ServiceAccount", "shop", "app"));
