@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import dev.cel.bundle.CelBuilder;
 import dev.cel.common.CelOptions;
 import dev.cel.extensions.CelExtensions;
+import dev.cel.extensions.CelStringExtensions;
 import dev.cel.parser.CelStandardMacro;
+import java.util.EnumSet;
 
 /**
  * The functions that Kubernetes adds to CEL's standard ones.
@@ -23,6 +25,10 @@ public final class KubernetesFunctions {
             SemverFunctions.library(),
             TextFunctions.library());
 
+    /** Without {@code format}, which {@link TextFunctions} has with Kubernetes' results. */
+    private static final CelStringExtensions STRINGS =
+            CelExtensions.strings(EnumSet.complementOf(EnumSet.of(CelStringExtensions.Function.FORMAT)));
+
     private KubernetesFunctions() {}
 
     /** Adds the functions of {@code authorizer}, in addition to those of {@link #addTo}. */
@@ -36,13 +42,13 @@ public final class KubernetesFunctions {
         return builder.setOptions(options)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
                 .addCompilerLibraries(
-                        CelExtensions.strings(),
+                        STRINGS,
                         CelExtensions.sets(options),
                         CelExtensions.lists(),
                         CelExtensions.optional(),
                         CelExtensions.comprehensions())
                 .addRuntimeLibraries(
-                        CelExtensions.strings(),
+                        STRINGS,
                         CelExtensions.sets(options),
                         CelExtensions.lists(),
                         CelExtensions.optional(),

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * compared with a list of such elements.
  */
 final class SortBy implements CelCompilerLibrary, CelRuntimeLibrary {
-    private static final String FUNCTION = "@sortByAssociatedKeys";
+    private static final String FUNCTION = "@sortByKeys";
     private static final String OVERLOAD = "kubernetes_sort_by_keys";
     private static final String INPUT = "@sortByInput";
 
