@@ -24,7 +24,13 @@ import java.util.function.Supplier;
 
 /** Pods that change the files of a volume, because the controllers have no access to them. */
 final class HelperPods {
-    private static final String NAMESPACE = "default";
+    /** Whoever can create or change pods here could fake a success, and get the files of a volume's previous owner. */
+    private static final String NAMESPACE = "kube-system";
+
+    /** Where earlier versions ran these pods. */
+    private static final String FORMER_NAMESPACE = "default";
+
+    private static final List<String> NAMESPACES = List.of(NAMESPACE, FORMER_NAMESPACE);
     private static final String IMAGE = "busybox:1.37";
     private static final String FILES = "/files";
 
@@ -54,6 +60,7 @@ final class HelperPods {
     private final InstantSource clock;
     private final BindingWriter writer;
     private final Map<String, StoredObject> pods = new HashMap<>();
+    private final Map<String, StoredObject> formerPods = new HashMap<>();
     private final Map<String, Failures> failures = new HashMap<>();
 
     HelperPods(InstantSource clock, BindingWriter writer) {
@@ -63,18 +70,19 @@ final class HelperPods {
 
     static FeedFilter watched() {
         return FeedFilter.of(Resources.PODS)
-                .inNamespace(NAMESPACE)
-                .matching(pod -> Arrays.stream(Task.values())
-                        .anyMatch(task -> pod.key().name().startsWith(task.prefix)));
+                .matching(pod -> NAMESPACES.contains(pod.key().namespace())
+                        && Arrays.stream(Task.values())
+                                .anyMatch(task -> pod.key().name().startsWith(task.prefix)));
     }
 
     /** Returns the name of the volume whose pod has changed. */
     String changed(StoredObject pod, boolean deleted) {
         String name = pod.key().name();
+        Map<String, StoredObject> known = pod.key().namespace().equals(NAMESPACE) ? pods : formerPods;
         if (deleted) {
-            pods.remove(name);
+            known.remove(name);
         } else {
-            pods.put(name, pod);
+            known.put(name, pod);
         }
         return Arrays.stream(Task.values())
                 .filter(task -> name.startsWith(task.prefix))
@@ -95,6 +103,11 @@ final class HelperPods {
             Supplier<CompletionStage<ReconcileResult>> done,
             Function<String, CompletionStage<ReconcileResult>> failed) {
         String name = pod.at("/metadata/name").asText();
+        StoredObject former = formerPods.get(name);
+        if (former != null && !(former.header().terminating() && hasEnded(former))) {
+            // Its result does not count, and it must not delete files once the volume has a new owner.
+            return former.header().terminating() ? ReconcileResult.nothing() : writer.delete(former);
+        }
         StoredObject present = pods.get(name);
         if (present == null) {
             Failures before = failures.get(name);
@@ -127,6 +140,10 @@ final class HelperPods {
                 return ReconcileResult.nothing();
             }
         }
+    }
+
+    private static boolean hasEnded(StoredObject pod) {
+        return List.of("Succeeded", "Failed").contains(Json.text(pod.view().path("status"), "phase"));
     }
 
     /** Deletes the pod of a task that is not needed any more. */

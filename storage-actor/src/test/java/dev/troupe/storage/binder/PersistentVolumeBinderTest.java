@@ -147,7 +147,7 @@ class PersistentVolumeBinderTest {
         awaitPhase(claim, "Bound");
         awaitPhase(volume, "Bound");
         cluster.remove(claim);
-        ResourceKey pod = new ResourceKey(Resources.PODS, "default", "recycler-for-old");
+        ResourceKey pod = new ResourceKey(Resources.PODS, "kube-system", "recycler-for-old");
         await().untilAsserted(
                         () -> assertThat(cluster.committed(Resources.PODS)).hasSize(1));
         assertThat(now(pod).at("/spec/volumes/0/hostPath/path").asText()).isEqualTo("/x");
@@ -167,6 +167,23 @@ class PersistentVolumeBinderTest {
         assertThat(events.messages("VolumeFailedRecycle"))
                 .containsExactly("Recycle failed: pod recycler-for-old failed: no such server");
         assertThat(cluster.committed(Resources.PODS)).isEmpty();
+    }
+
+    @Test
+    void aPodOfAUserDoesNotCountAsTheRecycler() {
+        ResourceKey volume = create(volume("old", "1Gi", "").deepCopy());
+        cluster.edit(volume, tree -> Json.child(tree, "spec").put("persistentVolumeReclaimPolicy", "Recycle"));
+        ResourceKey claim = create(claim("data", "1Gi", ",\"storageClassName\": \"\""));
+        awaitPhase(claim, "Bound");
+        awaitPhase(volume, "Bound");
+        ResourceKey fake =
+                cluster.create(Builders.pod("default", "recycler-for-old")).key();
+        cluster.edit(fake, tree -> Json.child(tree, "status").put("phase", "Succeeded"));
+        cluster.remove(claim);
+        await().untilAsserted(() -> assertThat(cluster.committed(Resources.PODS))
+                .extracting(pod -> pod.key().namespace())
+                .containsExactly("kube-system"));
+        assertThat(now(volume).at("/status/phase").asText()).isEqualTo("Released");
     }
 
     @Test
