@@ -18,6 +18,7 @@ import dev.troupe.apiserver.audit.AuditSettings;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pem;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.testkit.ReversingCipher;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,8 +44,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
@@ -69,6 +72,7 @@ final class AggregationTest {
     private final CertificateAuthority authority = CertificateAuthority.create("sample", Instant.now());
     private final FrontProxy identity = FrontProxy.create(Instant.now());
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    private final AtomicInteger failingChecks = new AtomicInteger();
 
     @TempDir
     private Path directory;
@@ -131,7 +135,7 @@ final class AggregationTest {
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         if (path.equals(GROUP)) {
-            respond(exchange, 200, RESOURCES);
+            respond(exchange, failingChecks.getAndDecrement() > 0 ? 500 : 200, RESOURCES);
         } else if (path.equals("/openapi/v3")) {
             respond(
                     exchange,
@@ -199,6 +203,18 @@ final class AggregationTest {
         await().untilAsserted(() -> assertThat(Json.text(available(), "reason"))
                 .as(available().toString())
                 .isEqualTo(reason));
+    }
+
+    @Test
+    void oneAnswerOfFiveIsEnough() {
+        failingChecks.set(4);
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        server.cluster.follow(
+                FeedFilter.of(Resources.API_SERVICES).named(KEY.name()),
+                change -> reasons.add(Json.text(Conditions.find(change.object().tree(), "Available"), "reason")));
+        register(authority);
+        awaitReason("Passed");
+        assertThat(reasons).doesNotContain("FailedDiscoveryCheck");
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -40,6 +41,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
     private static final String OWN = "";
 
     private static final ReconcileResult AGAIN = ReconcileResult.again(Duration.ofSeconds(5));
+    private static final int ATTEMPTS = 5;
     private static final String AVAILABLE = "Available";
     private static final String UNREACHABLE = "FailedDiscoveryCheck";
     private static final String MANAGER = "kube-aggregator";
@@ -208,15 +210,31 @@ public final class ApiServiceChecks implements Reconciler<String> {
                 : Optional.empty();
     }
 
-    /** Reads what the server serves in this group version. */
+    /**
+     * Reads what the server serves in this group version. After a failure it asks further pods, or the same again, since
+     * the result holds for all control nodes. One answer is enough.
+     */
     private Future<RemoteGroups.Served> discover(RemoteServer server) {
-        RemoteApi api = server.api();
-        Backend backend;
+        List<Backend> backends;
         try {
-            backend = aggregator.backends(api).getFirst();
+            backends = aggregator.backends(server.api());
         } catch (RuntimeException e) {
             return Future.failedFuture(e);
         }
+        return discover(server, backends.getFirst()).recover(first -> {
+            List<Future<RemoteGroups.Served>> others = IntStream.range(1, ATTEMPTS)
+                    .mapToObj(attempt -> discover(server, backends.get(attempt % backends.size())))
+                    .toList();
+            return Future.any(others)
+                    .transform(done -> others.stream()
+                            .filter(Future::succeeded)
+                            .findFirst()
+                            .orElseGet(() -> Future.failedFuture(first)));
+        });
+    }
+
+    private Future<RemoteGroups.Served> discover(RemoteServer server, Backend backend) {
+        RemoteApi api = server.api();
         return server.read(backend, api.path())
                 .recover(failure -> Future.failedFuture("failing or missing response from "
                         + RemoteServer.url(backend, api.path()) + ": " + Failures.text(failure)))
