@@ -31,7 +31,10 @@ import dev.troupe.app.cli.UpgradeCommand;
 import dev.troupe.app.cli.UserCommand;
 import dev.troupe.app.cli.VolumeCommand;
 import dev.troupe.app.dns.StandInCommand;
+import dev.troupe.app.terminal.TerminalStream;
+import dev.troupe.app.terminal.TerminalText;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -95,6 +98,8 @@ public sealed class Main implements Runnable {
         if (arguments.length == 0 || !LOGGING.contains(arguments[0])) {
             // Before anything logs: commands print messages for users; log messages are for a node's log.
             System.setProperty("troupe.log-level", "WARN");
+            System.setOut(new TerminalStream(System.out));
+            System.setErr(new TerminalStream(System.err));
         }
         // Before the JDK's HTTP client is loaded: otherwise it withholds the password in HTTPS_PROXY from the proxy.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
@@ -117,9 +122,11 @@ public sealed class Main implements Runnable {
 
     /** Prints one line; returns the exit code. */
     private static int failed(Exception failure, PrintWriter errors) {
-        errors.println("troupe: " + Failures.text(failure));
+        errors.println("troupe: " + TerminalText.message(Failures.text(failure)));
         if (System.getenv("TROUPE_TRACE") != null) {
-            failure.printStackTrace(errors);
+            StringWriter trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            errors.println(TerminalText.message(trace.toString().stripTrailing()));
         }
         return 1;
     }
@@ -173,6 +180,7 @@ public sealed class Main implements Runnable {
 
     @Override
     public void run() {
-        commandLine().usage(System.out);
+        CommandLine commands = commandLine();
+        commands.usage(commands.getOut());
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
             }
         }
         try {
-            return parse(Files.readString(certificateFile), Files.readString(keyFile));
+            return parse(TextFile.read(certificateFile), TextFile.read(keyFile));
         } catch (IllegalArgumentException e) {
             throw new IOException("cannot read " + certificateFile + " and " + keyFile, e);
         }
@@ -85,7 +86,7 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
     /** Reads a certificate without its key, as a client's copy of a CA. */
     public static X509Certificate readCertificate(Path file) throws IOException {
         try {
-            return Pem.parseCertificate(Files.readString(file));
+            return Pem.parseCertificate(TextFile.read(file));
         } catch (IllegalArgumentException e) {
             throw new IOException("cannot read " + file, e);
         }

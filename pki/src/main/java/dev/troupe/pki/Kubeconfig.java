@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.protocol.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +80,7 @@ public final class Kubeconfig {
      * @return whether the file has changed
      */
     public static boolean renew(Path file, Pki pki, Predicate<X509Certificate> isDue) throws IOException {
-        String text = Files.readString(file);
+        String text = TextFile.read(file);
         Identity admin = pki.admin();
         String renewed = USER.matcher(text).replaceAll(user -> Matcher.quoteReplacement(renewed(user, admin, isDue)));
         if (renewed.equals(text)) {

@@ -1,15 +1,9 @@
 package dev.troupe.apiserver.audit;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.troupe.api.Failures;
+import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.apiserver.audit.AuditRule.GroupResources;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +11,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Reads a policy: a {@code Policy} of {@code audit.k8s.io/v1} in YAML or JSON. Unlike kube-apiserver it refuses unknown
@@ -27,9 +20,6 @@ public final class PolicyFile {
     private static final String API_VERSION = "audit.k8s.io/v1";
     private static final Pattern GROUP =
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory())
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private PolicyFile() {}
 
@@ -52,7 +42,7 @@ public final class PolicyFile {
 
     /** @throws IllegalArgumentException with the field and the cause */
     static AuditPolicy parse(byte[] text) {
-        PolicyNode policy = new PolicyNode("", tree(text));
+        PolicyNode policy = new PolicyNode("", YamlDocuments.one(text));
         policy.allow("apiVersion", "kind", "metadata", "rules", "omitStages", "omitManagedFields");
         policy.require("apiVersion", API_VERSION);
         policy.require("kind", "Policy");
@@ -62,21 +52,6 @@ public final class PolicyFile {
             throw policy.invalid("rules", "must have at least one rule");
         }
         return new AuditPolicy(rules, stages(policy), Boolean.TRUE.equals(policy.flag("omitManagedFields")));
-    }
-
-    private static JsonNode tree(byte[] text) {
-        try {
-            return YAML.readTree(text);
-        } catch (JsonProcessingException e) {
-            // The parser's messages also have excerpts of the text, which are indented.
-            String cause = e.getOriginalMessage()
-                    .lines()
-                    .filter(line -> !line.startsWith(" ") && !line.isBlank())
-                    .collect(Collectors.joining(", "));
-            throw new IllegalArgumentException("line " + e.getLocation().getLineNr() + ": " + cause, e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static AuditRule rule(PolicyNode rule) {

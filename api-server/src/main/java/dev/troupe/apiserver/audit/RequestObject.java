@@ -1,20 +1,18 @@
 package dev.troupe.apiserver.audit;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
+import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.resource.ServedResource;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a request, as received. */
 record RequestObject(byte[] bytes, @Nullable String contentType, RequestInfo info, ServedResource resource) {
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final ObjectDecoder DECODER = new ObjectDecoder();
 
     /** As JSON; empty if it has another format and cannot be converted. */
@@ -23,14 +21,18 @@ record RequestObject(byte[] bytes, @Nullable String contentType, RequestInfo inf
             return bytes;
         }
         try {
-            return Json.write(
-                    contentType.contains("yaml")
-                            ? YAML.readTree(bytes)
-                            : DECODER.decode(bytes, contentType, schema(), FieldValidation.IGNORE)
-                                    .object());
-        } catch (ApiException | IllegalArgumentException | IOException e) {
+            return contentType.contains("yaml")
+                    ? YamlDocuments.ofRequest(bytes).map(Json::write).orElseGet(this::indentedJson)
+                    : Json.write(DECODER.decode(bytes, contentType, schema(), FieldValidation.IGNORE)
+                            .object());
+        } catch (ApiException | IllegalArgumentException | UncheckedIOException e) {
             return new byte[0];
         }
+    }
+
+    /** JSON with tabs is accepted as YAML. */
+    private byte[] indentedJson() {
+        return Json.write(Json.read(bytes));
     }
 
     /** The type of the object, which protobuf needs. */

@@ -1,16 +1,15 @@
 package dev.troupe.apiserver.oidc;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.troupe.api.Failures;
 import dev.troupe.api.FieldError;
+import dev.troupe.api.codec.YamlDocuments;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * The content of an AuthenticationConfiguration file.
@@ -21,9 +20,6 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
     private static final Set<String> VERSIONS = Set.of("apiserver.config.k8s.io/v1", "apiserver.config.k8s.io/v1beta1");
     private static final String KIND = "AuthenticationConfiguration";
     private static final int MOST_ISSUERS = 64;
-    private static final YAMLMapper YAML = YAMLMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
 
     /** An issuer and what its tokens mean. */
     record Jwt(Issuer issuer, UserMapping mapping) {}
@@ -34,14 +30,12 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
      * @param ownIssuer the issuer of the cluster's service accounts, which the file may not contain
      * @throws IllegalArgumentException with all errors and their fields
      */
-    static AuthenticationConfiguration parse(String text, String ownIssuer) {
+    static AuthenticationConfiguration parse(byte[] content, String ownIssuer, Consumer<String> warnings) {
         JsonNode tree;
         try {
-            tree = YAML.readTree(text);
-        } catch (JsonProcessingException e) {
-            String problem =
-                    e.getCause() instanceof MarkedYAMLException marked ? marked.getProblem() : e.getOriginalMessage();
-            throw new IllegalArgumentException("not YAML" + position(e) + ": " + problem);
+            tree = YamlDocuments.one(content, warnings);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("not YAML: " + Failures.text(e), e);
         }
         List<FieldError> errors = new ArrayList<>();
         AuthenticationConfiguration read =
@@ -51,10 +45,6 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
                     errors.stream().map(FieldError::message).collect(Collectors.joining("; ")));
         }
         return read;
-    }
-
-    private static String position(JsonProcessingException e) {
-        return e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
     }
 
     private static AuthenticationConfiguration read(Section file, String ownIssuer) {

@@ -16,6 +16,7 @@ import java.security.NoSuchAlgorithmException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
     private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_PAUSE_NANOS);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("authentication-config").factory());
-    private String text;
+    private byte[] content;
     private String problem = "";
     private volatile Active active;
 
@@ -71,8 +72,8 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
         this.ownIssuer = ownIssuer;
         this.clock = clock;
         try {
-            this.text = read(file);
-            this.active = activate(AuthenticationConfiguration.parse(text, ownIssuer), List.of());
+            this.content = read(file);
+            this.active = activate(parse(content), List.of());
         } catch (IOException | IllegalArgumentException e) {
             timer.shutdownNow();
             throw new IllegalArgumentException(
@@ -86,13 +87,17 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
         return file.isEmpty() ? Tokens.of(Map.of()) : new AuthenticationFile(Path.of(file), ownIssuer, clock);
     }
 
-    private static String read(Path file) throws IOException {
+    private AuthenticationConfiguration parse(byte[] bytes) {
+        return AuthenticationConfiguration.parse(bytes, ownIssuer, warning -> LOG.warn("{}: {}", file, warning));
+    }
+
+    private static byte[] read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(MOST_BYTES + 1);
             if (content.length > MOST_BYTES) {
                 throw new IOException("it is larger than " + MOST_BYTES + " bytes");
             }
-            return new String(content, StandardCharsets.UTF_8);
+            return content;
         }
     }
 
@@ -113,17 +118,15 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
     private void look() {
         try {
             active.issuers().values().forEach(issuer -> issuer.keys().tick());
-            String now = read(file);
-            if (!now.equals(text)) {
-                Active next = activate(
-                        AuthenticationConfiguration.parse(now, ownIssuer),
-                        active.issuers().values());
+            byte[] now = read(file);
+            if (!Arrays.equals(now, content)) {
+                Active next = activate(parse(now), active.issuers().values());
                 CompletableFuture.allOf(next.issuers().values().stream()
                                 .map(issuer -> issuer.keys().first())
                                 .toArray(CompletableFuture[]::new))
                         .completeOnTimeout(null, SETTLING.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
-                text = now;
+                content = now;
                 active = next;
                 LOG.info(
                         "{} has changed and is in force, with {} issuers",

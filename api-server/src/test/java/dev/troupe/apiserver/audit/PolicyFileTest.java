@@ -31,8 +31,8 @@ final class PolicyFileTest {
                 "rules: [{level: None, resources: [{resourceNames: [a]}]}] | rules[0].resources[0].resourceNames: needs",
                 "rules: [{level: None, omitStages: [Begin]}]          | rules[0].omitStages: \"Begin\" is unknown",
                 "rules: [None]                                        | rules[0]: must be an object",
-                "rules: [{level: None]                                | line 3: while parsing a flow mapping, expected",
-                "kind: Policy                                         | line 3: Duplicate field 'kind'",
+                "rules: [{level: None]                                | line 3: did not find expected ',' or '}'",
+                "kind: Policy                                         | line 3: key \"kind\" already set",
             })
     void aMistakeIsReportedWithItsField(String rules, String problem) {
         byte[] text = ("apiVersion: audit.k8s.io/v1\nkind: Policy\n" + rules).getBytes(StandardCharsets.UTF_8);

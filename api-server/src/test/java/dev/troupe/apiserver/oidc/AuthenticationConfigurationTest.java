@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.nio.charset.StandardCharsets;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +38,7 @@ class AuthenticationConfigurationTest {
 
     @Test
     void acceptsAllFields() {
-        AuthenticationConfiguration read = AuthenticationConfiguration.parse(VALID, OWN);
+        AuthenticationConfiguration read = parse(VALID, OWN);
         assertThat(read.jwt()).hasSize(1);
         assertThat(read.jwt().getFirst().issuer().discoveryUrl())
                 .isEqualTo("https://id.example.org/.well-known/openid-configuration");
@@ -47,9 +49,8 @@ class AuthenticationConfigurationTest {
     @Test
     void acceptsAFileWithoutIssuers() {
         String empty = "{apiVersion: apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration}";
-        assertThat(AuthenticationConfiguration.parse(empty, OWN).jwt()).isEmpty();
-        assertThat(AuthenticationConfiguration.parse(empty, OWN).anonymous().allows("/api"))
-                .isTrue();
+        assertThat(parse(empty, OWN).jwt()).isEmpty();
+        assertThat(parse(empty, OWN).anonymous().allows("/api")).isTrue();
     }
 
     /** Replaces one value of the valid file, by its JSON pointer. */
@@ -101,7 +102,7 @@ class AuthenticationConfigurationTest {
         JsonNode file = yaml.readTree(VALID);
         int slash = pointer.lastIndexOf('/');
         ((ObjectNode) file.at(pointer.substring(0, slash))).set(pointer.substring(slash + 1), yaml.readTree(value));
-        assertThatThrownBy(() -> AuthenticationConfiguration.parse(yaml.writeValueAsString(file), OWN))
+        assertThatThrownBy(() -> parse(yaml.writeValueAsString(file), OWN))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }
@@ -112,24 +113,27 @@ class AuthenticationConfigurationTest {
             - issuer: {url: https://id.example.org, audiences: [other]}
               claimMappings: {username: {claim: sub, prefix: ''}}
             anonymous:""");
-        assertThatThrownBy(() -> AuthenticationConfiguration.parse(twice, OWN))
+        assertThatThrownBy(() -> parse(twice, OWN))
                 .hasMessageContaining("jwt[1].issuer.url: Duplicate value: \"https://id.example.org\"");
     }
 
     @Test
     void reportsAllErrors() {
         String two = VALID.replace("[troupe]", "[]").replace("uid: {", "uuid: {");
-        assertThatThrownBy(() -> AuthenticationConfiguration.parse(two, OWN))
+        assertThatThrownBy(() -> parse(two, OWN))
                 .hasMessageContaining("jwt[0].issuer.audiences: Required value")
                 .hasMessageContaining("jwt[0].claimMappings.uuid: Forbidden");
     }
 
     @Test
     void saysWhereYamlIsBroken() {
-        assertThatThrownBy(() -> AuthenticationConfiguration.parse("kind: a\nkind: b", OWN))
+        assertThatThrownBy(() -> parse("kind: a\nkind: b", OWN))
                 .hasMessageContaining("not YAML")
                 .hasMessageContaining("line 2");
-        assertThatThrownBy(() -> AuthenticationConfiguration.parse("jwt: [", OWN))
-                .hasMessageContaining("not YAML");
+        assertThatThrownBy(() -> parse("jwt: [", OWN)).hasMessageContaining("not YAML");
+    }
+
+    static AuthenticationConfiguration parse(String text, String ownIssuer) {
+        return AuthenticationConfiguration.parse(text.getBytes(StandardCharsets.UTF_8), ownIssuer, Assertions::fail);
     }
 }

@@ -23,7 +23,7 @@ class UserMappingTest {
         """;
 
     private static UserInfo user(String rules, String claims) throws IOException {
-        return AuthenticationConfiguration.parse(FILE.formatted(rules), "")
+        return AuthenticationConfigurationTest.parse(FILE.formatted(rules), "")
                 .jwt()
                 .getFirst()
                 .mapping()

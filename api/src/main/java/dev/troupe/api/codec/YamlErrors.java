@@ -28,7 +28,8 @@ final class YamlErrors {
             line = e.getContextMark().getLine();
         }
         String where = line == 0 ? "" : "line " + line + ": ";
-        return new DecodingException("yaml: " + where + words(e.getProblem(), e.getContext()));
+        return new DecodingException(
+                "yaml: " + where + words(e.getProblem(), e.getContext()), problem == null ? 0 : problem.getLine() + 1);
     }
 
     /** libyaml treats the end of the text as the end of a line. */

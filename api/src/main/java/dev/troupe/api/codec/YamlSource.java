@@ -20,9 +20,11 @@ final class YamlSource extends StreamReader {
     YamlSource(String text) throws DecodingException {
         super(Reader.nullReader());
         this.text = text.codePoints().toArray();
+        int lines = 1;
         for (int c : this.text) {
+            lines += c == '\n' ? 1 : 0;
             if (!isPrintable(c)) {
-                throw new DecodingException("yaml: control characters are not allowed");
+                throw new DecodingException("yaml: control characters are not allowed", lines);
             }
         }
     }

@@ -30,14 +30,23 @@ final class YamlTree {
     /** The maximum number of nodes that all aliases together may expand to. */
     private static final int MAX_ALIASED_NODES = 100_000;
 
+    /** The same for the characters of their keys and texts: a few aliases of a long text are no nodes to speak of. */
+    private static final int MAX_ALIASED_CHARS = 16 * 1024 * 1024;
+
+    static final String TOO_DEEP = "exceeded max depth";
+
     private final ParserImpl events;
+    private final boolean lettersAreFlags;
     private final Map<String, JsonNode> anchors = new HashMap<>();
     private final Map<String, Integer> anchorSizes = new HashMap<>();
     private final List<String> duplicates = new ArrayList<>();
     private int nodes;
     private int aliasedNodes;
+    private long aliasedChars;
+    private int lastLine;
 
-    private YamlTree(String text) throws DecodingException {
+    private YamlTree(String text, boolean lettersAreFlags) throws DecodingException {
+        this.lettersAreFlags = lettersAreFlags;
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         events = new ParserImpl(new YamlSource(text), options);
@@ -59,13 +68,17 @@ final class YamlTree {
     /** Reads the first document; without one, the root is missing. */
     static Document read(byte[] body) throws DecodingException {
         List<Document> first = new ArrayList<>();
-        parse(body, tree -> first.add(tree.document()));
+        parse(YamlText.of(body), true, tree -> first.add(tree.document()));
         return first.getFirst();
     }
 
-    /** Passes on every document. */
-    static void readAll(byte[] body, Reader<Document> each) throws DecodingException {
-        parse(body, tree -> {
+    /**
+     * Passes on every document.
+     *
+     * @param lettersAreFlags whether {@code y} and {@code n} are true and false, as in Kubernetes
+     */
+    static void readAll(String text, boolean lettersAreFlags, Reader<Document> each) throws DecodingException {
+        parse(text, lettersAreFlags, tree -> {
             for (Document next = tree.document(); !next.root().isMissingNode(); next = tree.document()) {
                 each.accept(next);
                 tree.events.getEvent();
@@ -75,17 +88,19 @@ final class YamlTree {
         });
     }
 
-    private static void parse(byte[] body, Reader<YamlTree> reader) throws DecodingException {
-        String text = YamlText.of(body);
+    private static void parse(String text, boolean lettersAreFlags, Reader<YamlTree> reader) throws DecodingException {
+        YamlTree tree = new YamlTree(text, lettersAreFlags);
         try {
-            reader.accept(new YamlTree(text));
+            reader.accept(tree);
+        } catch (DecodingException e) {
+            throw e.line() == 0 ? new DecodingException(e.text(), tree.lastLine) : e;
         } catch (MarkedYAMLException e) {
             throw YamlErrors.explain(e, text);
         } catch (YAMLException e) {
-            throw new DecodingException("yaml: " + Failures.text(e));
+            throw new DecodingException("yaml: " + Failures.text(e), tree.lastLine);
         } catch (IllegalArgumentException e) {
             // SnakeYAML does not check the number of digits in an escape, or whether they are a character.
-            throw new DecodingException("yaml: found invalid Unicode character escape code");
+            throw new DecodingException("yaml: found invalid Unicode character escape code", tree.lastLine);
         }
     }
 
@@ -107,10 +122,11 @@ final class YamlTree {
 
     private JsonNode node(int depth) throws DecodingException {
         if (depth > Json.MAX_NESTING_DEPTH) {
-            throw new DecodingException("exceeded max depth");
+            throw new DecodingException(TOO_DEEP);
         }
         nodes++;
         Event event = events.getEvent();
+        lastLine = event.getStartMark().getLine() + 1;
         String anchor = event instanceof NodeEvent named ? named.getAnchor() : null;
         if (event instanceof AliasEvent) {
             JsonNode known = anchors.get(anchor);
@@ -118,6 +134,7 @@ final class YamlTree {
                 throw new DecodingException("yaml: unknown anchor '" + anchor + "' referenced");
             }
             countAliased(anchorSizes.getOrDefault(anchor, 1));
+            measureAliased(known, depth);
             return known.deepCopy();
         }
         int before = nodes;
@@ -142,14 +159,32 @@ final class YamlTree {
         }
     }
 
-    private static JsonNode scalar(ScalarEvent event) throws DecodingException {
+    private void measureAliased(JsonNode value, int depth) throws DecodingException {
+        if (depth > Json.MAX_NESTING_DEPTH) {
+            throw new DecodingException(TOO_DEEP);
+        }
+        aliasedChars += value.isTextual() ? value.textValue().length() : 0;
+        value.fieldNames().forEachRemaining(key -> aliasedChars += key.length());
+        if (aliasedChars > MAX_ALIASED_CHARS) {
+            throw new DecodingException("yaml: document contains excessive aliasing");
+        }
+        for (JsonNode child : value) {
+            measureAliased(child, depth + 1);
+        }
+    }
+
+    private JsonNode scalar(ScalarEvent event) throws DecodingException {
         if (LoneSurrogates.in(event.getValue())) {
             int line = event.getStartMark().getLine() + 1;
             throw new DecodingException("yaml: line " + line + ": found invalid Unicode character escape code");
         }
         String tag = event.getTag();
         boolean plain = event.getScalarStyle() == ScalarStyle.PLAIN && (tag == null || !tag.endsWith(":str"));
-        return plain ? YamlScalars.plain(event.getValue()) : TextNode.valueOf(event.getValue());
+        boolean letter =
+                event.getValue().equalsIgnoreCase("y") || event.getValue().equalsIgnoreCase("n");
+        return plain && (lettersAreFlags || !letter)
+                ? YamlScalars.plain(event.getValue())
+                : TextNode.valueOf(event.getValue());
     }
 
     private ArrayNode sequence(int depth) throws DecodingException {

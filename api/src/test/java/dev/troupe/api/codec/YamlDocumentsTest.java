@@ -44,6 +44,6 @@ class YamlDocumentsTest {
     @Test
     void documentsShareNoAnchors() {
         assertThatThrownBy(() -> read("a: &x 1\n---\nb: *x\n"))
-                .hasMessage("document 2: yaml: unknown anchor 'x' referenced");
+                .hasMessage("document 2: yaml: line 3: unknown anchor 'x' referenced");
     }
 }

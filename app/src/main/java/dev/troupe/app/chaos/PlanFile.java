@@ -3,12 +3,12 @@ package dev.troupe.app.chaos;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.app.chaos.FaultAction.Field;
 import dev.troupe.app.chaos.PlannedFault.PodTarget;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class PlanFile {
     /** @throws IllegalArgumentException with file, field and cause, if the content is not valid */
     public static ChaosPlan read(Path file) throws IOException {
         try {
-            return parse(Files.readAllBytes(file));
+            return parse(TextFile.bytes(file));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ": " + Failures.text(e), e);
         }
@@ -44,11 +44,7 @@ public final class PlanFile {
 
     /** @throws IllegalArgumentException with the field and cause of each problem */
     static ChaosPlan parse(byte[] text) {
-        List<JsonNode> documents = YamlDocuments.read(text);
-        if (documents.size() != 1) {
-            throw new IllegalArgumentException("a plan is one document, not " + documents.size());
-        }
-        return parse(documents.getFirst());
+        return parse(YamlDocuments.one(text));
     }
 
     /** As {@link #parse(byte[])}. */

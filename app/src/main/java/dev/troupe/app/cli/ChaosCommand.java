@@ -6,6 +6,7 @@ import dev.troupe.app.chaos.ChaosServer;
 import dev.troupe.app.chaos.ChaosSession;
 import dev.troupe.app.chaos.PlanFile;
 import dev.troupe.app.chaos.RunReport;
+import dev.troupe.app.terminal.TerminalStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -51,9 +52,9 @@ public final class ChaosCommand implements Callable<Integer> {
         @Override
         public Integer call() throws IOException, InterruptedException {
             ChaosPlan plan = PlanFile.read(file);
-            RunReport report = ChaosSession.prepare(where.directory(), plan, force, System.err::println)
+            RunReport report = ChaosSession.prepare(where.directory(), plan, force, TerminalStream.messages(System.err))
                     .run();
-            report.lines().forEach(System.out::println);
+            report.lines().forEach(TerminalStream.messages(System.out));
             return report.isGood() ? 0 : 1;
         }
     }
@@ -71,7 +72,7 @@ public final class ChaosCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            new ChaosServer(where.directory(), System.err::println).serve();
+            new ChaosServer(where.directory(), TerminalStream.messages(System.err)).serve();
             return 0;
         }
     }
@@ -91,7 +92,7 @@ public final class ChaosCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            ChaosRepair repair = new ChaosRepair(where.directory(), System.err::println);
+            ChaosRepair repair = new ChaosRepair(where.directory(), TerminalStream.messages(System.err));
             if (run != null) {
                 repair.repairAfter(run);
                 return 0;

@@ -61,7 +61,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (!Files.exists(file)) {
             throw new IOException("there is no node with the configuration " + file);
         }
-        Config settings = NodeFile.settings(file);
+        Config settings = NodeFile.checkedSettings(file, warning -> System.err.println("warning: " + warning));
         boolean serves = Files.exists(kubeconfig)
                 && settings.getStringList("troupe.worker.servers").isEmpty();
         try (AnonymousClient stranger = new AnonymousClient(

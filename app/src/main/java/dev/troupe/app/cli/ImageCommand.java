@@ -5,6 +5,7 @@ import dev.troupe.app.client.Credentials;
 import dev.troupe.app.client.NodeImages;
 import dev.troupe.app.join.NodeDirectories;
 import dev.troupe.app.local.LocalCluster;
+import dev.troupe.app.terminal.TerminalStream;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.HostPrograms;
@@ -61,11 +62,11 @@ public final class ImageCommand implements Callable<Integer> {
                     throw new IllegalArgumentException("cannot read " + file);
                 }
             }
-            LocalCluster cluster = new LocalCluster(where.directory(), System.err::println);
+            LocalCluster cluster = new LocalCluster(where.directory(), TerminalStream.messages(System.err));
             NodeDirectories layout = machine.layout();
             if (cluster.state().isPresent() || !Files.exists(layout.nodeConf())) {
                 for (Path file : files) {
-                    cluster.loadImages(file).forEach(System.out::println);
+                    cluster.loadImages(file).forEach(TerminalStream.messages(System.out));
                 }
                 return 0;
             }
@@ -75,7 +76,7 @@ public final class ImageCommand implements Callable<Integer> {
         private int toThisNode(NodeDirectories layout) throws IOException {
             ContainerdImages images = new ContainerdImages(ContainerdSettings.ofThisHost(layout.containerd()));
             for (Path file : files) {
-                images.load(file).forEach(System.out::println);
+                images.load(file).forEach(TerminalStream.messages(System.out));
             }
             return 0;
         }
@@ -87,9 +88,9 @@ public final class ImageCommand implements Callable<Integer> {
                 for (Path file : files) {
                     for (String node : nodes.names()) {
                         try {
-                            nodes.load(node, file).forEach(name -> System.out.println(node + ": " + name));
+                            nodes.load(node, file).forEach(name -> System.out.printf("%s: %s%n", node, name));
                         } catch (IOException e) {
-                            System.err.println(node + ": " + Failures.text(e));
+                            System.err.printf("%s: %s%n", node, Failures.text(e));
                             failures++;
                         }
                     }

@@ -1,5 +1,6 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.apiserver.security.BootstrapToken;
 import dev.troupe.app.join.Initialization;
 import dev.troupe.app.join.NodeSettings;
@@ -10,7 +11,6 @@ import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -162,9 +162,7 @@ public final class InitCommand implements Callable<Integer> {
                 new NodeSettings.Database(
                         database,
                         databaseUser,
-                        passwordFile == null
-                                ? ""
-                                : Files.readString(passwordFile).strip()),
+                        passwordFile == null ? "" : TextFile.read(passwordFile).strip()),
                 token == null ? null : BootstrapToken.parse(token),
                 TimeToLive.parse(tokenLife),
                 uploadCerts);

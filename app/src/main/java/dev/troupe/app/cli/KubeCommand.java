@@ -7,6 +7,7 @@ import dev.troupe.app.kube.ManifestFile;
 import dev.troupe.app.kube.PublishedPort;
 import dev.troupe.app.local.ClusterDirectory;
 import dev.troupe.app.local.LocalCluster;
+import dev.troupe.app.terminal.TerminalStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ public final class KubeCommand implements Callable<Integer> {
             if (attended && !start) {
                 throw new IllegalArgumentException("--wait waits for the end of pods, which --start=false prevents");
             }
-            Consumer<String> progress = quiet ? line -> {} : System.err::println;
+            Consumer<String> progress = quiet ? line -> {} : TerminalStream.messages(System.err);
             if (down) {
                 return tearDown(where, file, namespace, force, progress);
             }
@@ -123,7 +124,8 @@ public final class KubeCommand implements Callable<Integer> {
                     .flatMap(port -> PublishedPort.parseRange(port).stream())
                     .toList();
             Path kubeconfig = cluster(where, true, progress);
-            try (KubeSession session = new KubeSession(Credentials.read(kubeconfig), System.out::println, progress)) {
+            try (KubeSession session =
+                    new KubeSession(Credentials.read(kubeconfig), TerminalStream.messages(System.out), progress)) {
                 session.publish(manifests, published);
                 session.play(manifests, further, new KubeSession.PlayOptions(namespace, replace, attended, start));
             }
@@ -155,7 +157,7 @@ public final class KubeCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException {
-            return tearDown(where, file, namespace, force, System.err::println);
+            return tearDown(where, file, namespace, force, TerminalStream.messages(System.err));
         }
     }
 
@@ -164,7 +166,8 @@ public final class KubeCommand implements Callable<Integer> {
             throws IOException {
         List<Manifest> manifests = ManifestFile.read(file, System.in);
         Path kubeconfig = cluster(where, false, progress);
-        try (KubeSession session = new KubeSession(Credentials.read(kubeconfig), System.out::println, progress)) {
+        try (KubeSession session =
+                new KubeSession(Credentials.read(kubeconfig), TerminalStream.messages(System.out), progress)) {
             session.down(manifests, namespace, force);
         }
         return 0;
@@ -193,7 +196,7 @@ public final class KubeCommand implements Callable<Integer> {
         LocalCluster.Spec spec = cluster.state()
                 .map(LocalCluster.Spec::of)
                 .orElseGet(() -> new LocalCluster.Spec(1, "embedded", "containerd", false));
-        HostCheck.check(spec.runtime()).forEach(System.err::println);
+        HostCheck.check(spec.runtime()).forEach(TerminalStream.messages(System.err));
         progress.accept("starting a cluster in " + directory.root() + "; troupe down stops it");
         cluster.up(spec);
         return directory.kubeconfig();

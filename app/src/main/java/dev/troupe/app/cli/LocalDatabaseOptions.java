@@ -1,11 +1,11 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.persistence.database.ServerProof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -61,7 +61,7 @@ final class LocalDatabaseOptions {
 
     private @Nullable String password() {
         try {
-            return passwordFile == null ? null : Files.readString(passwordFile).strip();
+            return passwordFile == null ? null : TextFile.read(passwordFile).strip();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + passwordFile, e);
         }

@@ -6,8 +6,10 @@ import dev.troupe.app.node.NodeFile;
 import dev.troupe.app.node.NodeServer;
 import dev.troupe.app.tracing.TracingSettings;
 import dev.troupe.node.adapter.NodeCgroup;
+import dev.troupe.persistence.journal.StartProgress;
 import dev.troupe.protocol.network.ProxyRules;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
@@ -33,10 +35,14 @@ public final class NodeRunCommand implements Callable<Integer> {
 
     /** Starts the node with this configuration; returns {@link #KEEPS_RUNNING}, or ends the JVM. */
     public static int run(Path file) {
-        Config config = NodeFile.settings(file);
+        List<String> warnings = new ArrayList<>();
+        Config config = NodeFile.checkedSettings(file, warnings::add);
         try {
             NodeLogEncoder.configure(config);
             ProxyRules.excludeCluster(insideCluster(config));
+            // troupe up prints the lines of this logger.
+            warnings.forEach(
+                    warning -> LoggerFactory.getLogger(StartProgress.LOGGER).warn("{}", warning));
             TracingSettings.apply(config);
             NodeCgroup.joinUnlessManaged(
                     Path.of(config.getString("troupe.node.cgroup-mount")), config.getString("troupe.node.cgroup-root"));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.history.HistoryClient;
 import dev.troupe.app.history.StatePrinter;
 import dev.troupe.app.history.StoryLine;
+import dev.troupe.app.terminal.TerminalText;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -73,9 +74,9 @@ public final class ReplayCommand implements Callable<Integer> {
             if (format.equals("json")) {
                 System.out.println(line);
             } else if (!line.has("verified")) {
-                System.out.println(line.path("object").asText() + ", revision "
+                System.out.println(TerminalText.line(line.path("object").asText() + ", revision "
                         + line.path("revision").asLong() + ": "
-                        + line.path("what").asText());
+                        + line.path("what").asText()));
             }
             verdict.set(line);
         });

@@ -1,6 +1,7 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.api.Json;
+import dev.troupe.app.terminal.TerminalStream;
 import dev.troupe.app.upgrade.UpgradePlan;
 import dev.troupe.app.upgrade.UpgradeTarget;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class UpgradeCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException, SQLException {
-            UpgradePlan.lines(target.find().facts()).forEach(System.out::println);
+            UpgradePlan.lines(target.find().facts()).forEach(TerminalStream.messages(System.out));
             return 0;
         }
     }

@@ -1,14 +1,14 @@
 package dev.troupe.app.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Failures;
+import dev.troupe.api.codec.TextFile;
+import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.apiserver.security.Revocation;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
@@ -57,7 +57,7 @@ final class UserRevokeCommand implements Callable<Integer> {
             X509Certificate certificate = read(lost.file);
             made = cluster.revocations().revoke(certificate);
         }
-        System.out.println("revoked: certificates of \"" + made.user() + "\" " + made.certificates());
+        System.out.printf("revoked: certificates of \"%s\" %s%n", made.user(), made.certificates());
         if (made.user().equals(Pki.ADMIN_USER)) {
             System.out.println("control nodes write a new certificate to their own kubeconfig; copy that file again");
         }
@@ -66,12 +66,13 @@ final class UserRevokeCommand implements Callable<Integer> {
 
     /** @throws IOException if the file contains no certificate */
     static X509Certificate read(Path file) throws IOException {
-        String text = Files.readString(file);
+        String text = TextFile.read(file);
         try {
             if (text.contains(PEM)) {
                 return Pem.parseCertificate(text);
             }
-            JsonNode user = new YAMLMapper().readTree(text).at("/users/0/user/client-certificate-data");
+            JsonNode user = YamlDocuments.one(text.getBytes(StandardCharsets.UTF_8))
+                    .at("/users/0/user/client-certificate-data");
             if (!user.isTextual()) {
                 throw new IllegalArgumentException("it is neither PEM nor a kubeconfig with client-certificate-data");
             }

@@ -86,8 +86,9 @@ public final class VolumeCommand implements Callable<Integer> {
                 }
                 for (OrphanedVolumes.OnNode orphan : orphans) {
                     volumes.remove(orphan);
-                    System.out.println("node " + orphan.node() + " deletes "
-                            + orphan.volume().path() + " within 30 s, or when it is back");
+                    System.out.printf(
+                            "node %s deletes %s within 30 s, or when it is back%n",
+                            orphan.node(), orphan.volume().path());
                 }
             }
             return 0;

@@ -1,9 +1,10 @@
 package dev.troupe.app.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.TextFile;
+import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pem;
 import java.io.IOException;
@@ -30,10 +31,12 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls)
         if (!Files.exists(kubeconfig)) {
             throw new IOException(kubeconfig + " does not exist; " + advice);
         }
-        JsonNode config = new YAMLMapper().readTree(kubeconfig.toFile());
-        JsonNode cluster = config.path("clusters").path(0).path("cluster");
-        JsonNode user = config.path("users").path(0).path("user");
         try {
+            JsonNode config = YamlDocuments.one(
+                    TextFile.bytes(kubeconfig),
+                    warning -> System.err.println("warning: " + kubeconfig + ": " + warning));
+            JsonNode cluster = config.path("clusters").path(0).path("cluster");
+            JsonNode user = config.path("users").path(0).path("user");
             X509Certificate authority = Pem.parseCertificate(decoded(cluster, "certificate-authority-data"));
             Identity identity =
                     Identity.parse(decoded(user, "client-certificate-data"), decoded(user, "client-key-data"));

@@ -1,6 +1,7 @@
 package dev.troupe.app.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.terminal.TerminalText;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public final class DifferenceText {
 
     /** @param line a line of {@code /troupe/diff} */
     public String add(JsonNode line) {
-        String object = StoryLine.object(line);
+        String object = TerminalText.line(StoryLine.object(line));
         return switch (line.path("change").asText()) {
             case "added" -> {
                 added++;
@@ -32,7 +33,7 @@ public final class DifferenceText {
             default -> {
                 changed++;
                 StringJoiner lines = new StringJoiner("\n    ", "~ " + object + "\n    ", "");
-                line.path("fields").forEach(field -> lines.add(field(field)));
+                line.path("fields").forEach(field -> lines.add(TerminalText.line(field(field))));
                 yield lines.toString();
             }
         };

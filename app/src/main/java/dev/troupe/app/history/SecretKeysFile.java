@@ -2,10 +2,9 @@ package dev.troupe.app.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,7 +22,8 @@ public final class SecretKeysFile {
     public static Map<String, byte[]> read(Path file) throws IOException {
         Map<String, byte[]> keys = new LinkedHashMap<>();
         try {
-            for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
+            for (String line :
+                    TextFile.read(file).lines().filter(text -> !text.isBlank()).toList()) {
                 JsonNode key = Json.read(line);
                 keys.put(Json.text(key, "id"), key.path("key").binaryValue());
             }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import dev.troupe.api.Json;
+import dev.troupe.app.terminal.TerminalText;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.Locale;
@@ -70,7 +71,9 @@ public sealed interface StatePrinter extends Consumer<JsonNode> {
 
         @Override
         public void accept(JsonNode object) {
-            out.print(text(YAML, object));
+            // The output is escaped, which keeps the meaning in JSON but not in YAML's plain texts. JSON is YAML too.
+            String json = text(Json.mapper(), object);
+            out.print(TerminalText.isPlain(json) ? text(YAML, object) : "--- " + TerminalText.lines(json) + '\n');
         }
 
         @Override

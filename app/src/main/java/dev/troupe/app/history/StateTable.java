@@ -2,8 +2,10 @@ package dev.troupe.app.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
+import dev.troupe.app.terminal.TerminalText;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Objects of all kinds as a table: their names, their age, and a short status. */
@@ -18,13 +20,14 @@ public final class StateTable {
     /** Adds an object. */
     public void add(JsonNode object) {
         JsonNode metadata = object.path("metadata");
-        rows.add(new String[] {
+        String[] row = {
             metadata.path("namespace").asText(""),
             object.path("kind").asText() + '/' + metadata.path("name").asText(),
             metadata.path("resourceVersion").asText(),
             metadata.path("creationTimestamp").asText(""),
             status(object)
-        });
+        };
+        rows.add(Arrays.stream(row).map(TerminalText::line).toArray(String[]::new));
     }
 
     static String status(JsonNode object) {

@@ -2,6 +2,7 @@ package dev.troupe.app.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,7 @@ public final class StoryLine {
         if (told.size() > 1) {
             told.remove(PLAIN);
         }
-        return told.isEmpty()
-                ? line.toString()
-                : line.append(": ").append(String.join("; ", told)).toString();
+        return TerminalText.line(told.isEmpty() ? line.toString() : line + ": " + String.join("; ", told));
     }
 
     /** An object as {@code deployments.apps/default/web}. */
@@ -89,7 +88,7 @@ public final class StoryLine {
     }
 
     static String shortened(String value) {
-        String line = value.replace("\n", "\\n");
+        String line = TerminalText.line(value);
         return line.length() <= MAX_VALUE_CHARS ? line : line.substring(0, MAX_VALUE_CHARS - 1) + '…';
     }
 }

@@ -1,8 +1,8 @@
 package dev.troupe.app.join;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.dns.StandInProcess;
 import dev.troupe.app.node.HostNetwork;
+import dev.troupe.app.node.NodeFile;
 import dev.troupe.app.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
@@ -79,9 +79,7 @@ public final class Reset {
             new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).stopWithContainers();
             ControlGroups.removeTree(Path.of(NodeSettings.CGROUP_ROOT));
             if (Files.exists(layout.nodeConf())) {
-                HostNetwork.remove(ConfigFactory.parseFile(layout.nodeConf().toFile())
-                        .withFallback(ConfigFactory.load())
-                        .resolve());
+                HostNetwork.remove(NodeFile.settings(layout.nodeConf()));
             }
         }
         LinuxStorage.release(layout.pods());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.pki.Egress;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class ManifestFile {
             return parse("standard input", standardInput.readAllBytes());
         }
         boolean isRemote = file.startsWith("http://") || file.startsWith("https://");
-        return parse(file, isRemote ? download(file) : Files.readAllBytes(Path.of(file)));
+        return parse(file, isRemote ? download(file) : TextFile.bytes(Path.of(file)));
     }
 
     private static byte[] download(String url) throws IOException {

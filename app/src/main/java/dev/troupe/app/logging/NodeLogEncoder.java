@@ -3,6 +3,8 @@ package dev.troupe.app.logging;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import com.typesafe.config.Config;
+import dev.troupe.app.terminal.TerminalText;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Writes lines of text with the pattern of {@link LogSetup}, or of JSON once a node is configured for it. */
@@ -26,6 +28,9 @@ public final class NodeLogEncoder extends PatternLayoutEncoder {
     @Override
     public byte[] encode(ILoggingEvent event) {
         JsonLines lines = json;
-        return lines == null ? super.encode(event) : lines.encode(event);
+        String text = lines == null
+                ? TerminalText.message(getLayout().doLayout(event))
+                : TerminalText.lines(new String(lines.encode(event), StandardCharsets.UTF_8));
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

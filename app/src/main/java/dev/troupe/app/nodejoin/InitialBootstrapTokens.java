@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.apiserver.security.BootstrapTokenSecret;
 import dev.troupe.protocol.file.DurableFiles;
 import dev.troupe.protocol.object.ObjectClient;
@@ -37,7 +38,7 @@ public final class InitialBootstrapTokens {
         if (!Files.exists(file)) {
             return;
         }
-        for (JsonNode secret : Json.read(Files.readAllBytes(file))) {
+        for (JsonNode secret : Json.read(TextFile.read(file))) {
             BootstrapTokenSecret token = BootstrapTokenSecret.of(secret)
                     .orElseThrow(() -> new IOException(file + " contains something that is not a token"));
             create(token, objects, clock);

@@ -25,7 +25,7 @@ class ArchitectureTest {
             Map.entry("workload", List.of("api", "protocol", "controller", "resource", "workload")),
             Map.entry("node", List.of("api", "protocol", "controller", "resource", "node")),
             Map.entry("httpproxy", List.of("httpproxy")),
-            Map.entry("pki", List.of("protocol", "pki")),
+            Map.entry("pki", List.of("api", "protocol", "pki")),
             Map.entry("rbac", List.of("api", "protocol", "rbac")),
             Map.entry("serviceaccount", List.of("api", "protocol", "controller", "serviceaccount")),
             Map.entry("controller", List.of("api", "protocol", "controller")),

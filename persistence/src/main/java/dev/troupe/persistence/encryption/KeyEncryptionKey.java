@@ -1,8 +1,8 @@
 package dev.troupe.persistence.encryption;
 
+import dev.troupe.api.codec.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
@@ -37,8 +37,9 @@ public final class KeyEncryptionKey {
 
     /** Derives a key from the private key in a file; each purpose has its own. */
     static SecretKey derive(Path file, String purpose) throws IOException {
-        String base64 = Files.readString(file, StandardCharsets.US_ASCII)
+        String base64 = TextFile.read(file)
                 .lines()
+                .map(String::strip)
                 .filter(line -> !line.startsWith("-----"))
                 .collect(Collectors.joining());
         try {
