@@ -57,6 +57,9 @@ sealed interface ObjectCommand {
             Map<String, String> granted,
             @Nullable Throwable failure) implements Own {}
 
+    /** The values that a committed write has given up are free. */
+    record Released(ActorRef<Reply> client, WriteResponse written) implements Own {}
+
     /** A decision that takes long has been made on another thread. */
     record Decided(
             Write write,

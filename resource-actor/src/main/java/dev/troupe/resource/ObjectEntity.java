@@ -182,6 +182,10 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
             case ObjectCommand.Load.INSTANCE -> load();
             case ObjectCommand.Loaded loaded -> loaded(loaded);
             case ObjectCommand.Claimed claimed -> claimed(claimed);
+            case ObjectCommand.Released released -> {
+                phase = Phase.NOTHING;
+                released.client().tell(new ObjectCommand.Answered(released.written()));
+            }
             case ObjectCommand.Decided decided -> decided(decided);
             case ObjectCommand.Committed committed -> committed(committed);
         }
@@ -290,7 +294,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
 
     private void execute(ObjectCommand.Write write, Decision decision) {
         switch (decision) {
-            case Decision.Claims(var claims) -> claim(write, claims);
+            case Decision.Claims claims -> claim(write, claims);
             case Decision.Answer(var answer) -> write.replyTo().tell(new ObjectCommand.Answered(answer));
             case Decision.Persist(var entry, var answer) -> {
                 if (write.request().options().dryRun()) {
@@ -325,6 +329,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         phase = Phase.NOTHING;
         assumed = false;
         entries++;
+        StoredObject before = object;
         object = entry.exists() ? entry.object() : null;
         host.readable().publish(object);
         controller.follow(kind, object);
@@ -333,22 +338,27 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         }
         WriteResponse written = committed.answer().at(entry.revision());
         host.executed().add(committed.write().id(), written, host.clock().instant());
-        client.tell(new ObjectCommand.Answered(written));
+        List<AllocationRequest> unused = kind.engine().released(before, object);
+        if (unused.isEmpty()) {
+            client.tell(new ObjectCommand.Answered(written));
+        } else { // the client may give them to another object at once
+            phase = Phase.DECISION;
+            context.pipeToSelf(
+                    kind.engine().claimDesk().release(entry.object().key(), unused),
+                    (_, _) -> new ObjectCommand.Released(client, written));
+        }
     }
 
     /** Allocates the values that the write needs. */
-    private void claim(ObjectCommand.Write write, List<AllocationRequest> claims) {
+    private void claim(ObjectCommand.Write write, Decision.Claims claims) {
         if (assumed) { // an existing object could lose its values
             keep(write);
             load();
             return;
         }
         phase = Phase.DECISION;
-        WriteRequest request = write.request();
         context.pipeToSelf(
-                kind.engine()
-                        .claimDesk()
-                        .claim(request.key(), claims, request.options().dryRun()),
+                Allocations.claim(kind.engine().claimDesk(), write.request(), claims),
                 (granted, failure) -> new ObjectCommand.Claimed(write, granted == null ? Map.of() : granted, failure));
     }
 
@@ -357,14 +367,9 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         Throwable failure = claimed.failure();
         if (failure == null) {
             write(claimed.write(), claimed.granted());
-            return;
+        } else {
+            claimed.write().replyTo().tell(ObjectCommand.Refused.of(Allocations.refusal(failure)));
         }
-        Throwable cause = Failures.cause(failure);
-        ApiException refusal = cause instanceof ApiException known
-                ? known
-                : ApiException.unavailable(
-                        "cannot allocate values for the object: " + Failures.text(cause), DATABASE_RETRY_SECONDS);
-        claimed.write().replyTo().tell(ObjectCommand.Refused.of(refusal));
     }
 
     /** The definition of a custom kind may have changed since the last write. */

@@ -3,7 +3,6 @@ package dev.troupe.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
@@ -16,8 +15,6 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.resource.plan.AllocationRequest;
-import dev.troupe.resource.plan.Allocator;
 import dev.troupe.resource.plan.ObjectEngine;
 import dev.troupe.resource.plan.ResourceStrategy;
 import dev.troupe.testkit.InMemoryCluster;
@@ -53,6 +50,7 @@ class ObjectEntityTest {
     private final TestProbe<String> told = testKit.createTestProbe();
     private final TestProbe<ObjectCommand.Reply> replies = testKit.createTestProbe();
     private final CompletableFuture<Map<String, String>> claimed = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> freed = new CompletableFuture<>();
     private final AtomicInteger claims = new AtomicInteger();
     private final AtomicBoolean leased = new AtomicBoolean(true);
     private final ReadableObjects readable = new ReadableObjects(leased::get);
@@ -223,7 +221,7 @@ class ObjectEntityTest {
     void allocatesNothingForAnObjectThatExists() {
         written(ask(new WriteRequest.Create(KEY, configMap("first"), options())));
         journal.assumesNew.set(true);
-        ActorRef<ObjectCommand> claiming = testKit.spawn(entity(new Claiming(), null));
+        ActorRef<ObjectCommand> claiming = testKit.spawn(entity(new Claiming(claims, claimed, freed), null));
         assertThat(ask(claiming, "", new WriteRequest.Create(KEY, configMap("second"), options())))
                 .isInstanceOf(ObjectCommand.Refused.class);
         assertThat(claims).hasValue(0);
@@ -290,7 +288,7 @@ class ObjectEntityTest {
     /** A refused write requests the shard to stop the entity; another write may arrive before that happens. */
     @Test
     void whoIsToldToStopWhileItClaimsAnswersFirst() {
-        ActorRef<ObjectCommand> claiming = testKit.spawn(entity(new Claiming(), null));
+        ActorRef<ObjectCommand> claiming = testKit.spawn(entity(new Claiming(claims, claimed, freed), null));
         claiming.tell(new ObjectCommand.Write(
                 new WriteRequest.Create(KEY, configMap("first"), options()), "", replies.ref()));
         claiming.tell(ObjectCommand.Stop.INSTANCE);
@@ -306,6 +304,18 @@ class ObjectEntityTest {
                                         .asText())
                                 .isEqualTo("80"));
         replies.expectTerminated(claiming, PATIENCE);
+    }
+
+    @Test
+    void answersADeletionWhenItsValuesAreFree() {
+        claimed.complete(Map.of("/data/port", "80"));
+        ActorRef<ObjectCommand> claiming = testKit.spawn(entity(new Claiming(claims, claimed, freed), null));
+        written(ask(claiming, "", new WriteRequest.Create(KEY, configMap("first"), options())));
+        WriteRequest delete = new WriteRequest.Delete(KEY, null, null, null, null, options());
+        claiming.tell(new ObjectCommand.Write(delete, "", replies.ref()));
+        replies.expectNoMessage();
+        freed.complete(true);
+        assertThat(replies.receiveMessage(PATIENCE)).isInstanceOf(ObjectCommand.Answered.class);
     }
 
     /** Others must neither wait for its thread, nor change the object meanwhile. */
@@ -341,28 +351,6 @@ class ObjectEntityTest {
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }
-        }
-    }
-
-    /** Each object needs a port, which the test allocates when it chooses. */
-    private final class Claiming implements ResourceStrategy {
-        @Override
-        public List<AllocationRequest> claims(@Nullable JsonNode before, JsonNode next) {
-            return List.of(new AllocationRequest(
-                    "ports", "/data/port", next.at("/data/port").asText("")));
-        }
-
-        @Override
-        public Allocator claimDesk() {
-            return (owner, wanted, dryRun) -> {
-                claims.incrementAndGet();
-                return claimed;
-            };
-        }
-
-        @Override
-        public void grant(ObjectNode next, Map<String, String> granted) {
-            granted.forEach((path, value) -> Json.child(next, "data").put("port", value));
         }
     }
 }

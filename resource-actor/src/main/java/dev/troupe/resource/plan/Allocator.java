@@ -3,6 +3,7 @@ package dev.troupe.resource.plan;
 import dev.troupe.api.ResourceKey;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Allocates unique values from shared ranges. Every allocation is in the journal before the reply. */
@@ -17,4 +18,9 @@ public interface Allocator {
      *     available
      */
     CompletionStage<Map<String, String>> claim(ResourceKey owner, List<AllocationRequest> claims, boolean dryRun);
+
+    /** Frees values that the owner has given up. Does not fail: it logs errors, and leaves these values to a repair. */
+    default CompletionStage<?> release(ResourceKey owner, List<AllocationRequest> values) {
+        return CompletableFuture.completedFuture(null);
+    }
 }

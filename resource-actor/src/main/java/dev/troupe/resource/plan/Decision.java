@@ -2,7 +2,9 @@ package dev.troupe.resource.plan;
 
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.WriteResponse;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The entity's decision about a request; refusals are thrown as ApiException. */
 public sealed interface Decision {
@@ -14,8 +16,19 @@ public sealed interface Decision {
      */
     record Persist(JournalEntry entry, WriteResponse answer) implements Decision {}
 
-    /** First allocate these values; then decide again with the result. */
-    record Claims(List<AllocationRequest> claims) implements Decision {}
+    /**
+     * First allocate these values; then decide again with the result.
+     *
+     * @param granted what the request has already
+     */
+    record Claims(List<AllocationRequest> claims, Map<String, String> granted) implements Decision {
+        /** All values of the request. It keeps the earlier ones, or it could claim them in turn for ever. */
+        public Map<String, String> with(Map<String, String> more) {
+            Map<String, String> all = new HashMap<>(granted);
+            all.putAll(more);
+            return all;
+        }
+    }
 
     /** Reply without writing anything. */
     record Answer(WriteResponse answer) implements Decision {}

@@ -107,7 +107,7 @@ public final class ObjectEngine {
                     : new ObjectEngine(this, granted, uid.isEmpty() ? uids : () -> uid, true);
             return engine.settled(current, request, now);
         } catch (ClaimsOpen open) {
-            return new Decision.Claims(open.claims());
+            return new Decision.Claims(open.claims(), granted);
         }
     }
 
@@ -119,6 +119,11 @@ public final class ObjectEngine {
     /** Allocates the unique values for objects of this kind. */
     public Allocator claimDesk() {
         return rules.claimDesk();
+    }
+
+    /** The allocated values that a committed write has given up. */
+    public List<AllocationRequest> released(@Nullable StoredObject before, @Nullable StoredObject next) {
+        return before == null ? List.of() : rules.released(before, next);
     }
 
     private Decision settled(@Nullable StoredObject current, WriteRequest request, Instant now) {

@@ -76,6 +76,15 @@ public interface ResourceStrategy {
     /** Writes the allocated values into the object, before validation. */
     default void grant(ObjectNode next, Map<String, String> granted) {}
 
+    /**
+     * The values from shared ranges that the object had, and has no more.
+     *
+     * @param next null if the object was removed
+     */
+    default List<AllocationRequest> released(StoredObject before, @Nullable StoredObject next) {
+        return List.of();
+    }
+
     /** Allocates the values of {@link #claims}. */
     default Allocator claimDesk() {
         throw new IllegalStateException("this kind allocates no values");

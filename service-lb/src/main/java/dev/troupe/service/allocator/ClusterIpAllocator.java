@@ -8,6 +8,7 @@ import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
@@ -127,6 +128,27 @@ final class ClusterIpAllocator {
                             .get(key(address))
                             .thenApply(other -> owner(other.tree()).equals(owner));
                 });
+    }
+
+    /** Frees an address if this owner has it. */
+    CompletionStage<Void> release(ResourceKey owner, String address) {
+        return context.objects()
+                .get(key(address))
+                .thenCompose(held -> isOurs(held) && owner(held.tree()).equals(owner)
+                        ? delete(held)
+                        : CompletableFuture.<Void>completedFuture(null))
+                .exceptionallyCompose(failure -> ObjectWriter.gone(ObjectWriter.refusal(failure))
+                        ? CompletableFuture.completedFuture(null) // the repairer was faster
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletionStage<Void> delete(StoredObject held) {
+        WriteOptions options =
+                WriteOptions.internal("service-claims", context.clock().instant());
+        return context.objects()
+                .write(new WriteRequest.Delete(
+                        held.key(), null, null, held.header().uid(), null, options))
+                .thenAccept(_ -> {});
     }
 
     private static ApiException taken(ResourceKey owner, String address) {

@@ -1,6 +1,5 @@
 package dev.troupe.service.allocator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -144,17 +144,19 @@ final class NodePortAllocator {
                                 : new WriteRequest.Create(KEY, kept, options));
     }
 
-    /** Releases the ports of these owners, except those that {@code keep} lists for them. */
-    CompletionStage<?> release(Map<String, List<String>> keep, int attempt) {
+    /** Releases those ports of an owner that are unused. */
+    CompletionStage<?> release(ResourceKey owner, Predicate<String> unused) {
+        return release(owner, unused, 0);
+    }
+
+    private CompletionStage<Void> release(ResourceKey owner, Predicate<String> unused, int attempt) {
         return read().thenCompose(kept -> {
             ObjectNode data = Json.child(kept, "data");
-            List<String> gone = new ArrayList<>();
-            for (Map.Entry<String, JsonNode> entry : data.properties()) {
-                List<String> ports = keep.get(entry.getValue().asText());
-                if (ports != null && !ports.contains(entry.getKey())) {
-                    gone.add(entry.getKey());
-                }
-            }
+            List<String> gone = data.properties().stream()
+                    .filter(entry -> entry.getValue().asText().equals(name(owner)))
+                    .map(Map.Entry::getKey)
+                    .filter(unused)
+                    .toList();
             if (gone.isEmpty()) {
                 return CompletableFuture.completedFuture(null);
             }
@@ -162,7 +164,7 @@ final class NodePortAllocator {
             return write(kept)
                     .<Void>thenApply(written -> null)
                     .exceptionallyCompose(failure -> code(failure) == CONFLICT && attempt < ATTEMPTS
-                            ? release(keep, attempt + 1).thenApply(done -> null)
+                            ? release(owner, unused, attempt + 1)
                             : CompletableFuture.failedFuture(failure));
         });
     }

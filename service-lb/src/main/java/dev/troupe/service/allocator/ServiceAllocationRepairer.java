@@ -15,7 +15,6 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +26,18 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Releases the cluster IPs and node ports that no Service has any more: at once when a Service is deleted or changed,
- * and after a minute if a crash has left them between the allocation and the write of the Service. Creates the missing
- * allocation of a Service that has an address. Its keys are IPAddresses, and Services whose node ports must be
+ * Releases the cluster IPs and node ports that no Service has any more, if the Service's entity has failed to. Releases
+ * an address after a minute if a crash has left it between the allocation and the write of the Service. Creates the
+ * missing allocation of a Service that has an address. Its keys are IPAddresses, and Services whose node ports must be
  * released.
  */
 public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> {
 
     /** An address without a Service may belong to one that is being created. */
     private static final Duration GRACE = Duration.ofMinutes(1);
+
+    /** A Service that is replaced allocates its node ports again before the feed shows it. */
+    private static final Duration REPLACEMENT = Duration.ofSeconds(10);
 
     private final Controller.Context parts;
     private final ObjectWriter writer;
@@ -45,6 +47,9 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
     private final Map<ResourceKey, Long> givenUp = new HashMap<>();
 
     private final Map<ResourceKey, Unused> unused = new HashMap<>();
+
+    /** When each Service last gave up node ports. */
+    private final Map<ResourceKey, Instant> portsGivenUp = new HashMap<>();
 
     private record Unused(long revision, Instant since) {}
 
@@ -81,7 +86,8 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
                 givenUp.put(ClusterIpAllocator.key(before), change.revision());
                 queue.accept(ClusterIpAllocator.key(before));
             }
-            if (!nodePorts(now).containsAll(nodePorts(previous.tree()))) {
+            if (!ServiceSpecs.nodePorts(now).containsAll(ServiceSpecs.nodePorts(previous.tree()))) {
+                portsGivenUp.put(key, parts.clock().instant());
                 queue.accept(key);
             }
         }
@@ -91,29 +97,24 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
         }
     }
 
-    private static List<String> nodePorts(JsonNode service) {
-        List<String> ports = new ArrayList<>();
-        service.at("/spec/ports").forEach(port -> {
-            if (port.path("nodePort").asInt() != 0) {
-                ports.add(port.path("nodePort").asText());
-            }
-        });
-        int health = service.at("/spec/healthCheckNodePort").asInt();
-        if (health != 0) {
-            ports.add(Integer.toString(health));
-        }
-        return ports;
-    }
-
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         return key.resource().equals(Resources.SERVICES) ? freePorts(key) : address(key);
     }
 
     private CompletionStage<ReconcileResult> freePorts(ResourceKey service) {
-        List<String> kept =
-                parts.feed().find(service).map(found -> nodePorts(found.tree())).orElse(List.of());
-        return ports.release(Map.of(NodePortAllocator.name(service), kept), 0)
+        Instant since = portsGivenUp.get(service);
+        Duration left =
+                since == null ? Duration.ZERO : Duration.between(parts.clock().instant(), since.plus(REPLACEMENT));
+        if (left.isPositive()) {
+            return CompletableFuture.completedFuture(ReconcileResult.again(left));
+        }
+        portsGivenUp.remove(service);
+        List<String> kept = parts.feed()
+                .find(service)
+                .map(found -> ServiceSpecs.nodePorts(found.tree()))
+                .orElse(List.of());
+        return ports.release(service, port -> !kept.contains(port))
                 .handle((done, failure) -> failure == null ? ReconcileResult.NOTHING : ReconcileResult.FAILED);
     }
 
@@ -123,7 +124,7 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
         Long revision = givenUp.remove(key);
         if (allocation == null) {
             unused.remove(key);
-            return user == null ? ReconcileResult.nothing() : allocate(key, user);
+            return user != null && stillHas(user, key) ? allocate(key, user) : ReconcileResult.nothing();
         }
         if (!ClusterIpAllocator.isOurs(allocation)
                 || ClusterIpAllocator.owner(allocation.tree()).equals(user)) {
@@ -141,6 +142,14 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
         return left.isPositive()
                 ? CompletableFuture.completedFuture(ReconcileResult.again(left))
                 : ReconcileResult.of(writer.deleteUnchanged(allocation));
+    }
+
+    /** The feed may be ahead of the changes that this controller has received. */
+    private boolean stillHas(ResourceKey service, ResourceKey address) {
+        return parts.feed()
+                .find(service)
+                .filter(found -> ServiceSpecs.clusterIp(found.tree()).equals(address.name()))
+                .isPresent();
     }
 
     private CompletionStage<ReconcileResult> allocate(ResourceKey address, ResourceKey service) {

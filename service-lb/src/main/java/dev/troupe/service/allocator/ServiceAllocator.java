@@ -1,19 +1,25 @@
 package dev.troupe.service.allocator;
 
+import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.resource.plan.Allocator;
 import dev.troupe.service.strategy.ServiceStrategy;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Allocates cluster IPs and node ports. After a failed write, {@link ServiceAllocationRepairer} releases them. */
+/** Allocates and frees cluster IPs and node ports. {@link ServiceAllocationRepairer} frees those that a failure leaves. */
 public final class ServiceAllocator implements Allocator {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceAllocator.class);
+
     private final ClusterIpAllocator addresses;
     private final NodePortAllocator ports;
 
@@ -37,10 +43,43 @@ public final class ServiceAllocator implements Allocator {
             if (claim.range().equals(ServiceStrategy.CLUSTER_IPS)) {
                 all = all.thenCompose(granted -> addresses
                         .claim(owner, claim.wanted(), dryRun)
-                        .thenApply(address -> with(granted, claim.path(), address)));
+                        .thenApply(address -> with(granted, claim.path(), address))
+                        .exceptionallyCompose(failure -> releasePorts(owner, dryRun ? List.of() : granted.values())
+                                .thenCompose(_ -> CompletableFuture.failedFuture(failure))));
             }
         }
         return all;
+    }
+
+    @Override
+    public CompletionStage<?> release(ResourceKey owner, List<AllocationRequest> values) {
+        CompletionStage<?> all = releasePorts(owner, of(ServiceStrategy.NODE_PORTS, values));
+        for (String address : of(ServiceStrategy.CLUSTER_IPS, values)) {
+            all = all.thenCompose(_ -> logged(addresses.release(owner, address), owner));
+        }
+        return all;
+    }
+
+    private CompletionStage<?> releasePorts(ResourceKey owner, Collection<String> unused) {
+        return unused.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : logged(ports.release(owner, unused::contains), owner);
+    }
+
+    private static CompletionStage<Boolean> logged(CompletionStage<?> release, ResourceKey owner) {
+        return release.handle((_, failure) -> {
+            if (failure != null) {
+                LOG.warn("cannot free the address or node ports of {}: {}", owner, Failures.text(failure));
+            }
+            return failure == null;
+        });
+    }
+
+    private static List<String> of(String range, List<AllocationRequest> values) {
+        return values.stream()
+                .filter(value -> value.range().equals(range))
+                .map(AllocationRequest::wanted)
+                .toList();
     }
 
     private static Map<String, String> with(Map<String, String> granted, String path, String value) {

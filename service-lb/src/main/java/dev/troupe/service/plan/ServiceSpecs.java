@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the fields of Service objects. */
 public final class ServiceSpecs {
@@ -15,15 +16,21 @@ public final class ServiceSpecs {
 
     private static final String SERVICE_LABEL = "kubernetes.io/service-name";
 
+    private static final String HEADLESS_LABEL = "service.kubernetes.io/headless";
     /** Labels of Services for another proxy, or for none: as in Kubernetes' own proxy, any value counts. */
-    private static final List<String> NOT_OURS =
-            List.of("service.kubernetes.io/service-proxy-name", "service.kubernetes.io/headless");
+    private static final List<String> NOT_OURS = List.of("service.kubernetes.io/service-proxy-name", HEADLESS_LABEL);
 
     private ServiceSpecs() {}
 
     /** Whether nodes balance it; a label can exclude it. */
     public static boolean isBalanced(JsonNode service) {
         return NOT_OURS.stream().noneMatch(service.at("/metadata/labels")::has);
+    }
+
+    /** Whether nodes send connections to the endpoints of an EndpointSlice. */
+    public static boolean isBalancedSlice(JsonNode slice) {
+        return Json.text(slice, "addressType").equals("IPv4")
+                && !slice.at("/metadata/labels").has(HEADLESS_LABEL);
     }
 
     /** Whether a Service has an address of its own. */
@@ -45,6 +52,17 @@ public final class ServiceSpecs {
         return type.equals("NodePort")
                 || (type.equals("LoadBalancer")
                         && service.at("/spec/allocateLoadBalancerNodePorts").asBoolean(true));
+    }
+
+    /** All its ports on nodes, including that for health checks. */
+    public static List<String> nodePorts(JsonNode service) {
+        return Stream.concat(
+                        service.at("/spec/ports").valueStream().map(port -> port.path("nodePort")),
+                        Stream.of(service.at("/spec/healthCheckNodePort")))
+                .filter(port -> port.asInt() != 0)
+                .map(JsonNode::asText)
+                .distinct()
+                .toList();
     }
 
     /** Whether it has a health check port on each node. */

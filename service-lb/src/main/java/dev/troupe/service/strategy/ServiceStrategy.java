@@ -3,6 +3,7 @@ package dev.troupe.service.strategy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.resource.plan.Allocator;
 import dev.troupe.resource.plan.ResourceStrategy;
@@ -196,14 +197,14 @@ public final class ServiceStrategy implements ResourceStrategy {
     }
 
     private static void claimNodePorts(@Nullable JsonNode before, JsonNode next, List<AllocationRequest> claims) {
-        Set<Integer> had = before == null ? Set.of() : nodePorts(before.path("spec"));
+        Set<Integer> held = before == null ? new HashSet<>() : nodePorts(before.path("spec"));
         boolean allocates = ServiceSpecs.allocatesNodePorts(next);
         JsonNode ports = next.at("/spec/ports");
         Set<Integer> shared = new HashSet<>();
         for (int i = 0; i < ports.size(); i++) {
             int wanted = ports.get(i).path("nodePort").asInt();
             String path = "/spec/ports/" + i + "/nodePort";
-            if (wanted != 0 && !had.contains(wanted)) {
+            if (wanted != 0 && held.add(wanted)) { // once for all protocols
                 claims.add(new AllocationRequest(NODE_PORTS, path, Integer.toString(wanted)));
             } else if (wanted == 0 && allocates) {
                 // A new Service gets one node port for TCP and UDP of the same port; see shareNodePorts.
@@ -245,8 +246,24 @@ public final class ServiceStrategy implements ResourceStrategy {
                 }
             }
         });
-        if (ServiceSpecs.allocatesNodePorts(next)) {
+        if (!granted.isEmpty() && ServiceSpecs.allocatesNodePorts(next)) {
             shareNodePorts(next);
         }
+    }
+
+    @Override
+    public List<AllocationRequest> released(StoredObject before, @Nullable StoredObject next) {
+        JsonNode had = before.tree();
+        JsonNode has = next == null ? Json.object() : next.tree();
+        List<AllocationRequest> values = new ArrayList<>();
+        String address = ServiceSpecs.clusterIp(had);
+        if (!address.isEmpty() && !address.equals(ServiceSpecs.clusterIp(has))) {
+            values.add(new AllocationRequest(CLUSTER_IPS, CLUSTER_IP, address));
+        }
+        List<String> kept = ServiceSpecs.nodePorts(has);
+        ServiceSpecs.nodePorts(had).stream()
+                .filter(port -> !kept.contains(port))
+                .forEach(port -> values.add(new AllocationRequest(NODE_PORTS, "/spec/ports", port)));
+        return values;
     }
 }

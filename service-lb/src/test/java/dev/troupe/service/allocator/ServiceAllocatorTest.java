@@ -79,6 +79,30 @@ class ServiceAllocatorTest {
     }
 
     @Test
+    void onlyTheOwnerReleasesItsValues() {
+        AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
+        AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
+        claim("a", false, address, port);
+        claims.release(service("b"), List.of(address, port))
+                .toCompletableFuture()
+                .join();
+        assertThatThrownBy(() -> claim("b", false, address)).hasMessageContaining("already allocated");
+        assertThatThrownBy(() -> claim("b", false, port)).hasMessageContaining("already allocated");
+        claims.release(service("a"), List.of(address, port))
+                .toCompletableFuture()
+                .join();
+        assertThat(claim("b", false, address, port)).containsValues("10.96.0.5", "30002");
+    }
+
+    @Test
+    void aRefusedAddressLeavesThePortsFree() {
+        AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.97.0.1");
+        AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
+        assertThatThrownBy(() -> claim("a", false, address, port)).hasMessageContaining("valid range");
+        assertThat(claim("b", false, port)).containsValue("30002");
+    }
+
+    @Test
     void aDryRunTakesNothing() {
         AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.resource.plan.AllocationRequest;
 import java.time.Instant;
 import java.util.List;
@@ -114,6 +116,12 @@ class ServiceStrategyTest {
         rules.grant(created, Map.of("/spec/ports/0/nodePort", "30053", "/spec/ports/2/nodePort", "30080"));
         assertThat(created.at("/spec/ports").findValuesAsText("nodePort")).containsExactly("30053", "30053", "30080");
 
+        assertThat(rules.claims(null, created))
+                .as("nothing is left to claim")
+                .filteredOn(claim -> claim.range().equals("node-ports"))
+                .extracting(AllocationRequest::path)
+                .containsExactly("/spec/ports/0/nodePort", "/spec/ports/2/nodePort");
+
         ObjectNode replaced = service(ports);
         rules.prepareUpdate(created, replaced);
         assertThat(replaced.at("/spec/ports").findValuesAsText("nodePort")).containsExactly("30053", "30053", "30080");
@@ -128,5 +136,26 @@ class ServiceStrategyTest {
                 + "\"ipFamilies\":[\"IPv4\"],\"ipFamilyPolicy\":\"SingleStack\"}");
         rules.prepareUpdate(before, named);
         assertThat(named.at("/spec")).hasToString("{\"type\":\"ExternalName\"}");
+    }
+
+    @Test
+    void releasesWhatAChangeOrADeletionGivesUp() {
+
+        StoredObject balancer = stored("{\"type\":\"LoadBalancer\",\"clusterIP\":\"10.96.1.2\","
+                + "\"healthCheckNodePort\":30100,\"ports\":[{\"nodePort\":30053},{\"nodePort\":30053}]}");
+        StoredObject plain = stored("{\"type\":\"ClusterIP\",\"clusterIP\":\"10.96.1.2\"}");
+        assertThat(rules.released(balancer, balancer)).isEmpty();
+        assertThat(rules.released(balancer, plain))
+                .extracting(AllocationRequest::wanted)
+                .containsExactly("30053", "30100");
+        assertThat(rules.released(plain, null))
+                .extracting(AllocationRequest::wanted)
+                .containsExactly("10.96.1.2");
+    }
+
+    private static StoredObject stored(String spec) {
+        ObjectNode service = service(spec);
+        service.putObject("metadata").put("name", "web");
+        return StoredObject.of(new ResourceKey("services", "default", "web"), service);
     }
 }

@@ -1,0 +1,32 @@
+package dev.troupe.resource;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.resource.plan.Allocator;
+import dev.troupe.resource.plan.Decision;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** What an entity asks of its kind's allocator. */
+final class Allocations {
+    private static final int RETRY_SECONDS = 1;
+
+    private Allocations() {}
+
+    /** Allocates the open values of a request, and returns all that it has. */
+    static CompletionStage<Map<String, String>> claim(Allocator allocator, WriteRequest request, Decision.Claims open) {
+        return allocator
+                .claim(request.key(), open.claims(), request.options().dryRun())
+                .thenApply(open::with);
+    }
+
+    /** The answer to a request whose values were not allocated. */
+    static ApiException refusal(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        return cause instanceof ApiException known
+                ? known
+                : ApiException.unavailable(
+                        "cannot allocate values for the object: " + Failures.text(cause), RETRY_SECONDS);
+    }
+}
