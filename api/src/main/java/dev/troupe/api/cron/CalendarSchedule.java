@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The minutes whose local time matches all fields. When clocks go forward, the skipped minutes have no start. When they
- * go back, repeated minutes start again.
+ * go back, fixed times of the day start only the first time, and schedules with a rhythm keep it.
  *
  * <p>Each step goes to the next month, day, hour or minute, so a date that never occurs costs some hundred steps.
+ *
+ * @param fixedTimes whether the schedule names times of the day, and no rhythm such as "every hour"
  */
-record CalendarSchedule(Values minutes, Values hours, Values days, Values months, Values weekdays, ZoneId zone)
+record CalendarSchedule(
+        Values minutes, Values hours, Values days, Values months, Values weekdays, boolean fixedTimes, ZoneId zone)
         implements CronSchedule {
     private static final int YEARS = 5;
 
@@ -35,7 +38,7 @@ record CalendarSchedule(Values minutes, Values hours, Values days, Values months
                 time = start(now.toLocalDate().plusDays(1));
             } else if (!hours.contains(now.getHour())) {
                 time = time.plus(60 - now.getMinute(), ChronoUnit.MINUTES);
-            } else if (!minutes.contains(now.getMinute())) {
+            } else if (!minutes.contains(now.getMinute()) || (fixedTimes && isRepeated(time))) {
                 time = time.plus(1, ChronoUnit.MINUTES);
             } else {
                 return time;
@@ -63,6 +66,11 @@ record CalendarSchedule(Values minutes, Values hours, Values days, Values months
             last = next;
         }
         return last;
+    }
+
+    /** Whether the clocks have shown this time before. */
+    private boolean isRepeated(Instant time) {
+        return time.atZone(zone).withEarlierOffsetAtOverlap().toInstant().isBefore(time);
     }
 
     /** If both fields are restricted, one of them is sufficient. */

@@ -30,13 +30,23 @@ final class CronParser {
             throw new CronSyntaxException("expected exactly " + FIELDS + " fields, found " + fields.size() + ": ["
                     + String.join(" ", fields) + "]");
         }
+        CronField.Values minutes = CronField.MINUTE.parse(fields.get(0));
+        CronField.Values hours = CronField.HOUR.parse(fields.get(1));
+        boolean rhythm = hasStar(fields.get(0))
+                || hasStar(fields.get(1))
+                || hours.bits() == CronField.HOUR.all().bits();
         return new CalendarSchedule(
-                CronField.MINUTE.parse(fields.get(0)),
-                CronField.HOUR.parse(fields.get(1)),
+                minutes,
+                hours,
                 CronField.DAY_OF_MONTH.parse(fields.get(2)),
                 CronField.MONTH.parse(fields.get(3)),
                 CronField.DAY_OF_WEEK.parse(fields.get(4)),
+                !rhythm,
                 zone);
+    }
+
+    private static boolean hasStar(String field) {
+        return field.contains("*") || field.contains("?");
     }
 
     private CronSchedule named(String name) throws CronSyntaxException {

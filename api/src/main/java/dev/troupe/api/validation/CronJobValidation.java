@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.cron.CronSchedule;
 import dev.troupe.api.cron.CronSyntaxException;
-import java.time.ZoneId;
+import dev.troupe.api.cron.TimeZones;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -77,7 +77,7 @@ final class CronJobValidation implements KindValidation {
                     path, zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
         } else if (!List.of(zone.split("/", -1)).stream()
                         .allMatch(part -> ZONE_PART.matcher(part).matches())
-                || !ZoneId.getAvailableZoneIds().contains(zone)) {
+                || TimeZones.find(zone).isEmpty()) {
             errors.invalid(path, zone, "unknown time zone " + zone);
         }
     }

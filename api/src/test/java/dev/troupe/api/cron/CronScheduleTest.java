@@ -60,9 +60,14 @@ class CronScheduleTest {
             Europe/Berlin     | 30 * * * *  | 2026-03-29T01:30+01:00 | 2026-03-29T03:30+02:00
             # Clocks go back from 03:00 to 02:00.
             Europe/Berlin     | 30 2 * * *  | 2026-10-24T02:30+02:00 | 2026-10-25T02:30+02:00
-            Europe/Berlin     | 30 2 * * *  | 2026-10-25T02:30+02:00 | 2026-10-25T02:30+01:00
+            Europe/Berlin     | 30 2 * * *  | 2026-10-25T02:30+02:00 | 2026-10-26T02:30+01:00
+            Europe/Berlin     | 0,30 2,3 * * * | 2026-10-25T02:30+02:00 | 2026-10-25T03:00+01:00
+            Europe/Berlin     | 30 * * * *  | 2026-10-25T02:30+02:00 | 2026-10-25T02:30+01:00
+            Europe/Berlin     | 30 0-23 * * * | 2026-10-25T02:30+02:00 | 2026-10-25T02:30+01:00
+            Europe/Berlin     | */20 2 * * * | 2026-10-25T02:40+02:00 | 2026-10-25T02:00+01:00
+            America/Havana    | @daily      | 2026-11-01T00:00-04:00 | 2026-11-02T00:00-05:00
             Europe/Berlin     | 0 4 * * *   | 2026-10-25T02:30+01:00 | 2026-10-25T04:00+01:00
-            America/New_York  | 30 1 * * *  | 2026-11-01T01:30-04:00 | 2026-11-01T01:30-05:00
+            America/New_York  | 30 1 * * *  | 2026-11-01T01:30-04:00 | 2026-11-02T01:30-05:00
             America/New_York  | 0 5 * * *   | 2026-11-01T01:30-05:00 | 2026-11-01T05:00-05:00
             America/New_York  | 0 0 * * *   | 2026-03-07T12:00-05:00 | 2026-03-08T00:00-05:00
             # Clocks went forward at midnight.
@@ -71,10 +76,11 @@ class CronScheduleTest {
             Asia/Beirut       | 0 5 29 3 *  | 2026-03-01T00:00+02:00 | 2026-03-29T05:00+03:00
             # By half an hour.
             Australia/Lord_Howe | 15 2 * * * | 2026-10-03T02:15+10:30 | 2026-10-05T02:15+11:00
+            EST               | 0 1 * * *   | 2026-07-01T00:00-05:00 | 2026-07-01T01:00-05:00
             Asia/Kolkata      | 0 0 * * *   | 2026-01-01T00:00+05:30 | 2026-01-02T00:00+05:30
             """)
     void followsTheClocksOfItsTimeZone(String zone, String schedule, String after, String expected) throws Exception {
-        assertThat(CronSchedule.parse(schedule, ZoneId.of(zone))
+        assertThat(CronSchedule.parse(schedule, TimeZones.find(zone).orElseThrow())
                         .next(OffsetDateTime.parse(after).toInstant()))
                 .isEqualTo(OffsetDateTime.parse(expected).toInstant());
     }

@@ -27,6 +27,14 @@ class CronJobValidationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             timeZone: Europe/Berlin |
+            timeZone: EST |
+            timeZone: MST |
+            timeZone: HST |
+            timeZone: ROC |
+            timeZone: GMT+0 |
+            timeZone: GMT-0 |
+            timeZone: Factory |
+            timeZone: PST | spec.timeZone: Invalid value: "PST": unknown time zone PST
             schedule: "@daily" |
             schedule: "" | spec.schedule: Required value
             schedule: "* * *" | spec.schedule: Invalid value: "* * *": expected exactly 5 fields, found 3: [* * *]

@@ -6,9 +6,9 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.cron.TimeZones;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.Owners;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -55,11 +55,7 @@ public record CronJobFacts(StoredObject object, ObjectNode tree) {
     @Nullable
     ZoneId zone() {
         String name = Json.text(spec(), "timeZone");
-        try {
-            return name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
-        } catch (DateTimeException e) {
-            return null;
-        }
+        return name.isEmpty() ? ZoneOffset.UTC : TimeZones.find(name).orElse(null);
     }
 
     /** {@code Allow}, {@code Forbid} or {@code Replace}. */
