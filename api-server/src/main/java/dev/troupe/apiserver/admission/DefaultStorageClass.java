@@ -2,6 +2,7 @@ package dev.troupe.apiserver.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -27,8 +28,8 @@ final class DefaultStorageClass implements AdmissionPlugin {
     public WriteRequest fill(WriteRequest request) {
         if (request instanceof WriteRequest.Create create
                 && request.key().resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS)
-                && create.object().get("spec") instanceof ObjectNode spec
-                && !spec.hasNonNull(FIELD)) {
+                && create.object().get("spec") instanceof ObjectNode
+                && !OldAnnotations.hasStorageClass(create.object())) {
             StorageClass.defaultOf(feed.list(FeedFilter.of(Resources.STORAGE_CLASSES)).objects().stream()
                             .map(StorageClass::of))
                     .ifPresent(found -> Json.child(create.object(), "spec").put(FIELD, found.name()));

@@ -2,6 +2,7 @@ package dev.troupe.apiserver.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import java.util.List;
 import java.util.Map;
 
@@ -40,7 +41,7 @@ final class PersistentVolumePrinters {
                             .add(Json.text(spec, "persistentVolumeReclaimPolicy"))
                             .add(phase(object))
                             .add(claim.isObject() ? Json.text(claim, "namespace") + "/" + Json.text(claim, "name") : "")
-                            .add(Json.text(spec, "storageClassName"))
+                            .add(OldAnnotations.storageClass(object))
                             .add(PrinterFields.orElse(spec.path("volumeAttributesClassName"), UNSET))
                             .add(object.at("/status/reason").asText())
                             .add(PrinterFields.orElse(spec.path("volumeMode"), UNSET));
@@ -68,7 +69,7 @@ final class PersistentVolumePrinters {
                             .add(Json.text(spec, "volumeName"))
                             .add(bound ? object.at("/status/capacity/storage").asText() : "")
                             .add(bound ? modes(object.at("/status/accessModes")) : "")
-                            .add(Json.text(spec, "storageClassName"))
+                            .add(OldAnnotations.storageClass(object))
                             .add(PrinterFields.orElse(spec.path("volumeAttributesClassName"), UNSET))
                             .add(PrinterFields.orElse(spec.path("volumeMode"), UNSET));
                 });

@@ -2,6 +2,7 @@ package dev.troupe.api.quota;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import java.time.Instant;
@@ -61,11 +62,7 @@ public final class Usage {
 
     private static void addClaim(JsonNode claim, Map<String, Quantity> used) {
         used.put(Resources.PERSISTENT_VOLUME_CLAIMS, ONE);
-        String annotated = claim.path("metadata")
-                .path("annotations")
-                .path("volume.beta.kubernetes.io/storage-class")
-                .asText("");
-        String storageClass = annotated.isEmpty() ? Json.text(claim.path("spec"), "storageClassName") : annotated;
+        String storageClass = OldAnnotations.storageClass(claim);
         if (!storageClass.isEmpty()) {
             used.put(storageClass + CLASS + Resources.PERSISTENT_VOLUME_CLAIMS, ONE);
         }

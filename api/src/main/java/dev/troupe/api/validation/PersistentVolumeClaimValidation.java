@@ -3,7 +3,9 @@ package dev.troupe.api.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ClaimDataSources;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * and that a bound claim may request more space and another VolumeAttributesClass.
  */
 final class PersistentVolumeClaimValidation implements KindValidation {
+    private static final String CLASS = "storageClassName";
     private static final Path STORAGE =
             Path.SPEC.child("resources").child("requests").child("storage");
 
@@ -45,7 +48,11 @@ final class PersistentVolumeClaimValidation implements KindValidation {
             }
         }
         take(before, after, "volumeName");
-        take(before, after, "storageClassName");
+        storageClass(old, next, errors);
+        String annotated = OldAnnotations.find(old, OldAnnotations.STORAGE_CLASS);
+        if (annotated == null || annotated.equals(Fields.text(after, CLASS))) {
+            take(before, after, CLASS);
+        }
         if (!before.equals(after)) {
             errors.forbidden(
                     Path.SPEC,
@@ -54,9 +61,23 @@ final class PersistentVolumeClaimValidation implements KindValidation {
         }
     }
 
+    /** The class in the annotation cannot change, but it may move to the field. */
+    private static void storageClass(ObjectNode old, ObjectNode next, Errors errors) {
+        String name = OldAnnotations.STORAGE_CLASS;
+        String was = OldAnnotations.find(old, name);
+        String is = OldAnnotations.find(next, name);
+        boolean moved = is == null
+                && !old.path("spec").has(CLASS)
+                && Fields.text(Fields.object(next, "spec"), CLASS).equals(was);
+        String value = Objects.requireNonNullElse(is, "");
+        if (!moved && !value.equals(Objects.requireNonNullElse(was, ""))) {
+            errors.invalid(Path.METADATA.child("annotations").child(name), value, "field is immutable");
+        }
+    }
+
     /** A field without a value may get one. */
     private static void take(ObjectNode before, ObjectNode after, String field) {
-        if (Fields.text(before, field).isEmpty() && !(before.has(field) && field.equals("storageClassName"))) {
+        if (Fields.text(before, field).isEmpty() && !(before.has(field) && field.equals(CLASS))) {
             before.remove(field);
             after.remove(field);
         }

@@ -2,6 +2,7 @@ package dev.troupe.api.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.OldAnnotations;
 import java.util.List;
 
 /** Validates PersistentVolumes: one source, a capacity, access modes and node affinity. The source cannot change. */
@@ -29,6 +30,22 @@ final class PersistentVolumeValidation implements KindValidation {
             "local",
             "storageos",
             "csi");
+    /** The types of volumes that may have mount options in the annotation. */
+    private static final List<String> WITH_OPTIONS = List.of(
+            "awsElasticBlockStore",
+            "azureDisk",
+            "azureFile",
+            "cephfs",
+            "cinder",
+            "gcePersistentDisk",
+            "glusterfs",
+            "iscsi",
+            "nfs",
+            "photonPersistentDisk",
+            "quobyte",
+            "rbd",
+            "vsphereVolume");
+
     private static final List<String> POLICIES = List.of("Delete", "Recycle", "Retain");
     private static final Path CAPACITY = Path.SPEC.child("capacity");
 
@@ -55,6 +72,12 @@ final class PersistentVolumeValidation implements KindValidation {
         }
         ClaimSpecRules.className(spec, "storageClassName", Path.SPEC, errors);
         ClaimSpecRules.volumeMode(spec, Path.SPEC, errors);
+        if (OldAnnotations.find(volume, OldAnnotations.MOUNT_OPTIONS) != null
+                && WITH_OPTIONS.stream().noneMatch(spec::has)) {
+            errors.forbidden(
+                    Path.METADATA.child("annotations").child(OldAnnotations.MOUNT_OPTIONS),
+                    "may not specify mount options for this volume type");
+        }
         ClaimSpecRules.className(spec, "volumeAttributesClassName", Path.SPEC, errors);
     }
 

@@ -3,6 +3,7 @@ package dev.troupe.api.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +47,19 @@ final class ServiceValidation implements KindValidation {
         }
         policies(spec, type, errors);
         outside(spec, type, errors);
+        annotatedSources(service, type, errors);
+    }
+
+    private static void annotatedSources(ObjectNode service, String type, Errors errors) {
+        if (OldAnnotations.find(service, OldAnnotations.SOURCE_RANGES) == null
+                || !service.at("/spec/loadBalancerSourceRanges").isEmpty()) {
+            return;
+        }
+        Path path = Path.METADATA.child("annotations").key(OldAnnotations.SOURCE_RANGES);
+        if (!type.equals("LoadBalancer")) {
+            errors.forbidden(path, "may only be used when `type` is 'LoadBalancer'");
+        }
+        OldAnnotations.sourceRanges(service).forEach(range -> Addresses.cidr(range, path, errors));
     }
 
     /** External addresses of the Service, and the clients that may use them. */

@@ -2,15 +2,16 @@ package dev.troupe.api.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import java.util.List;
 import java.util.Map;
 
 /** Warnings about PersistentVolumes, and about claims and their templates. */
 final class StorageWarnings {
-    private static final String CLASS = "volume.beta.kubernetes.io/storage-class";
+    private static final String CLASS = OldAnnotations.STORAGE_CLASS;
     private static final String CLASS_MESSAGE = "deprecated since v1.8; use \"storageClassName\" attribute instead";
-    private static final String OPTIONS = "volume.beta.kubernetes.io/mount-options";
+    private static final String OPTIONS = OldAnnotations.MOUNT_OPTIONS;
 
     /** The types of volumes that Kubernetes has removed. */
     private static final Map<String, String> REMOVED = Map.of(

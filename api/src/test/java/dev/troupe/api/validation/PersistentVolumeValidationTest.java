@@ -7,6 +7,7 @@ import static dev.troupe.api.validation.Manifests.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.OldAnnotations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -94,5 +95,33 @@ final class PersistentVolumeValidationTest {
         assertThat(create(claim("Pending", sources.formatted("a")))).isEmpty();
         assertThat(create(claim("Pending", sources.formatted("b"))))
                 .containsExactly("spec: Invalid value: \"dataSource\": must match dataSourceRef");
+    }
+
+    @Test
+    void theClassInTheAnnotationMayOnlyMoveToTheField() {
+        ObjectNode old = annotated(claim("Pending", request("1Gi")), "storage-class", "a");
+        assertThat(update(old, claim("Pending", request("1Gi") + ", storageClassName: a")))
+                .isEmpty();
+        assertThat(update(old, annotated(old.deepCopy(), "storage-class", "b")))
+                .containsExactly("metadata.annotations.volume.beta.kubernetes.io/storage-class: Invalid value: \"b\":"
+                        + " field is immutable");
+        assertThat(update(old, with(old.deepCopy(), "/spec/storageClassName", "b")))
+                .containsExactly(CLAIM_IMMUTABLE);
+    }
+
+    @Test
+    void onlySomeTypesHaveMountOptionsInTheAnnotation() {
+        String fine = "capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], ";
+        ObjectNode export = annotated(volume(fine + "nfs: {path: /a, server: b}"), "mount-options", "hard,vers=4");
+        assertThat(create(export)).isEmpty();
+        assertThat(OldAnnotations.mountOptions(export)).containsExactly("hard", "vers=4");
+        assertThat(create(annotated(volume(fine + "hostPath: {path: /a}"), "mount-options", "ro")))
+                .containsExactly("metadata.annotations.volume.beta.kubernetes.io/mount-options: Forbidden: may not"
+                        + " specify mount options for this volume type");
+    }
+
+    private static ObjectNode annotated(ObjectNode object, String name, String value) {
+        object.withObject("/metadata/annotations").put("volume.beta.kubernetes.io/" + name, value);
+        return object;
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.storage.binder;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.Change;
@@ -257,8 +258,7 @@ final class VolumeUse {
     MovePolicy policy(DriverVolume volume) {
         JsonNode tree = volume.object().view();
         return MovePolicy.of(tree)
-                .orElse(policiesOfClasses.getOrDefault(
-                        tree.at("/spec/storageClassName").asText(), MovePolicy.UNMOUNTED));
+                .orElse(policiesOfClasses.getOrDefault(OldAnnotations.storageClass(tree), MovePolicy.UNMOUNTED));
     }
 
     /** The pods that need a volume, the oldest first. Those of a node that is off need nothing. */

@@ -2,6 +2,7 @@ package dev.troupe.storage.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.SizeLimit;
@@ -100,7 +101,7 @@ public final class PersistentVolumeSource {
                     Json.text(source, "server"),
                     Json.text(source, "path"),
                     isReadOnly || source.path("readOnly").asBoolean(),
-                    Json.texts(spec.path("mountOptions")));
+                    OldAnnotations.mountOptions(volume));
         }
         return null;
     }

@@ -109,6 +109,25 @@ class PersistentVolumeBinderTest {
     }
 
     @Test
+    void theOldAnnotationNamesTheClassOfClaimsAndVolumes() {
+        ResourceKey plain = create(volume("plain", "1Gi", ""));
+        ResourceKey old = create(ofClass("old", volume("old", "2Gi", "")));
+        ResourceKey fast = create(volume("fast", "3Gi", ",\"storageClassName\": \"fast\""));
+        List.of(plain, old, fast).forEach(volume -> awaitPhase(volume, "Available"));
+        create(ofClass("fast", claim("first", "1Gi", "")));
+        create(claim("second", "1Gi", ",\"storageClassName\": \"old\""));
+        awaitPhase(fast, "Bound");
+        awaitPhase(old, "Bound");
+        assertThat(now(fast).at("/spec/claimRef/name").asText()).isEqualTo("first");
+        assertThat(now(old).at("/spec/claimRef/name").asText()).isEqualTo("second");
+    }
+
+    private static ObjectNode ofClass(String name, ObjectNode object) {
+        object.withObject("/metadata/annotations").put("volume.beta.kubernetes.io/storage-class", name);
+        return object;
+    }
+
+    @Test
     void aVolumeIsProvisionedOnTheNodeOfTheFirstPod() {
         create(Builders.node("n1").label("kubernetes.io/hostname", "host-1").tree());
         create(tree("""

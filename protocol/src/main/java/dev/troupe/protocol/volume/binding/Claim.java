@@ -2,6 +2,7 @@ package dev.troupe.protocol.volume.binding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.protocol.object.StoredObject;
@@ -35,7 +36,6 @@ public record Claim(
         boolean bound,
         String selectedNode,
         String phase) {
-    private static final String CLASS = "storageClassName";
 
     public static Claim of(StoredObject object) {
         JsonNode tree = object.tree();
@@ -48,7 +48,7 @@ public record Claim(
                 request == null ? Quantity.ZERO : request,
                 Json.texts(spec.path("accessModes")),
                 volumeMode(spec),
-                spec.hasNonNull(CLASS) ? Json.text(spec, CLASS) : null,
+                OldAnnotations.hasStorageClass(tree) ? OldAnnotations.storageClass(tree) : null,
                 Json.text(spec, "volumeAttributesClassName"),
                 spec.path("selector").isObject() ? LabelSelector.of(spec.path("selector")) : null,
                 Json.text(spec, "volumeName"),

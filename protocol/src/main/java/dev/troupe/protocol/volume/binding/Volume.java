@@ -2,6 +2,7 @@ package dev.troupe.protocol.volume.binding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.NodeSelectorTerm;
 import dev.troupe.protocol.object.StoredObject;
@@ -53,7 +54,7 @@ public record Volume(
                 capacity == null ? Quantity.ZERO : capacity,
                 Set.copyOf(Json.texts(spec.path("accessModes"))),
                 Claim.volumeMode(spec),
-                Json.text(spec, "storageClassName"),
+                OldAnnotations.storageClass(tree),
                 Json.text(spec, "volumeAttributesClassName"),
                 claim.isObject()
                         ? new ClaimReference(
