@@ -50,6 +50,9 @@ final class StatefulSetReconciler implements ObjectReconciler {
     private final Map<ResourceKey, StatefulPod> pods = new HashMap<>();
     private final Map<ResourceKey, ClaimFacts> claims = new HashMap<>();
 
+    /** If a restart loses a name, its pod may get the old revision once more, and is replaced again. */
+    private final Set<String> abandoned = new HashSet<>();
+
     StatefulSetReconciler(ResourceKey key, Controller.Context context, StopAfter stopAfter) {
         this.key = key;
         this.context = context;
@@ -88,6 +91,9 @@ final class StatefulSetReconciler implements ObjectReconciler {
         return switch (changed.resource()) {
             case Resources.PODS -> {
                 migration.changed(change);
+                if (change.type() == Change.Type.ADDED) {
+                    abandoned.remove(changed.name());
+                }
                 if (deleted) {
                     pods.remove(changed);
                 } else {
@@ -119,7 +125,8 @@ final class StatefulSetReconciler implements ObjectReconciler {
         Revisions revisions = new Revisions(current(set, known, update), update);
         Instant now = context.clock().instant();
         failures.begin(update.name());
-        StatefulSetPlan plan = StatefulSetPlan.decide(set, pods.values(), claims, revisions, failures::notBefore, now);
+        StatefulSetPlan plan =
+                StatefulSetPlan.decide(set, pods.values(), claims, revisions, failures::notBefore, abandoned, now);
         if (!StatefulSetStatus.knows(set, revisions)) {
             return patchStatus(set, StatefulSetStatus.learning(set, plan.pods(), revisions, now));
         }
@@ -129,6 +136,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
                     .thenCombine(migration.migrate(revisions), ReconcileResult::and);
         }
         plan.failed().forEach(pod -> failures.replaced(pod.key().name(), now));
+        abandoned.addAll(plan.abandoned());
         StatefulWrites writes = new StatefulWrites(context, writer, set, claims, stopAfter);
         return SlowStart.each(plan.actions(), writes::perform)
                 .thenCompose(done -> (done.failed() ? writeStatus(set, plan, revisions) : ReconcileResult.nothing())

@@ -58,10 +58,8 @@ final class StatefulWrites {
                         .thenCompose(done -> done.failed()
                                 ? CompletableFuture.completedFuture(done)
                                 : createPod(ordinal, revision).thenApply(done::and));
-            case StatefulAction.Delete(PodSummary pod) ->
-                writer.delete(pod.key(), pod.uid())
-                        .handle((written, refused) ->
-                                reported("Delete", podOf(pod.key().name()), written, refused));
+            case StatefulAction.Delete(PodSummary pod) -> deletePod(pod);
+            case StatefulAction.Abandon(PodSummary pod) -> deletePod(pod);
             case StatefulAction.Identify(var pod) ->
                 writer.merge(pod.pod().key(), StatefulPodFactory.identifying(pod))
                         .handle((written, refused) ->
@@ -70,6 +68,11 @@ final class StatefulWrites {
             case StatefulAction.Own(ClaimFacts claim, var pod) ->
                 ReconcileResult.of(writer.strategic(claim.key(), Claims.owning(set, pod, claim)));
         };
+    }
+
+    private CompletionStage<ReconcileResult> deletePod(PodSummary pod) {
+        return writer.delete(pod.key(), pod.uid())
+                .handle((written, refused) -> reported("Delete", podOf(pod.key().name()), written, refused));
     }
 
     private CompletionStage<ReconcileResult> createPod(int ordinal, Revision revision) {

@@ -242,6 +242,28 @@ class StatefulSetControllerTest {
     }
 
     @Test
+    void becomesTheControllerOfAClaimAfterItsOtherOwners() {
+        ResourceKey db = running(WITH_CLAIMS);
+        cluster.cluster.edit(
+                claim("data-db-0").key(),
+                claim -> claim.withArray("/metadata/ownerReferences")
+                        .addObject()
+                        .put("apiVersion", "v1")
+                        .put("kind", "ConfigMap")
+                        .put("name", "other")
+                        .put("uid", "1"));
+        cluster.patch(db, "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenDeleted\":\"Delete\"}}}");
+        cluster.settle(db);
+        assertThat(owner("data-db-0")).isEqualTo("ConfigMap/otherStatefulSet/db");
+
+        cluster.cluster.edit(
+                claim("data-db-1").key(),
+                claim -> claim.withObject("/metadata/ownerReferences/0").put("controller", false));
+        cluster.settle(db);
+        assertThat(claim("data-db-1").header().owners().getFirst().controller()).isTrue();
+    }
+
+    @Test
     void adoptsOnlyPodsWithItsNames() {
         cluster.create("{apiVersion: v1, kind: Pod, metadata: {name: db-1, namespace: default, labels: {app: db}},"
                 + " spec: {containers: [{name: main, image: i}]}}");

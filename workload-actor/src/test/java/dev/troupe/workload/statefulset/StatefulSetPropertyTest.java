@@ -160,7 +160,13 @@ class StatefulSetPropertyTest {
                             "stopped before a higher one",
                             changed);
                 }
-                if (!surplus && !changed.pod().finished()) {
+                boolean stuck = !set.parallel() && !changed.pod().ready();
+                if (stuck && !surplus && !changed.pod().finished()) {
+                    require(
+                            lowerAreAvailable(set, changed.ordinal()),
+                            "given up before a lower one was available",
+                            changed);
+                } else if (!surplus && !changed.pod().finished()) {
                     require(
                             none(each -> set.includes(each.ordinal())
                                     && each.ordinal() > changed.ordinal()

@@ -29,8 +29,11 @@ record ReplicaProposal(int replicas, Usage usage) {
         }
         double ratio = target.compare(all).ratio();
         boolean turned = (usage.ratio() < 1 && ratio > 1) || (tooMuch && ratio < 1);
-        int wanted = (int) Math.ceil(ratio * all.size());
-        boolean contradicts = (ratio < 1 && wanted > current) || (ratio > 1 && wanted < current);
+        // The extra pods of a rollout are no replicas: they neither cause growth nor add to it.
+        int wanted = ratio > 1
+                ? (int) Math.ceil(ratio * Math.min(all.size(), current))
+                : Math.min(current, (int) Math.ceil(ratio * all.size()));
+        boolean contradicts = ratio > 1 && wanted < current;
         boolean complete = all.size() == pods.measured().size();
         boolean keeps = tolerance.covers(ratio) || turned || (contradicts && !complete);
         return new ReplicaProposal(keeps ? current : wanted, usage);

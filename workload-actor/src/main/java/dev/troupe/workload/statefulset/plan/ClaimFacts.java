@@ -16,4 +16,8 @@ public record ClaimFacts(ResourceKey key, String uid, boolean terminating, List<
     boolean isOwnedBy(String owner) {
         return owners.stream().anyMatch(each -> each.uid().equals(owner));
     }
+
+    boolean isControlledBy(String owner) {
+        return owners.stream().anyMatch(each -> each.controller() && each.uid().equals(owner));
+    }
 }

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The PersistentVolumeClaims of a StatefulSet's pods. By default they outlive the pods and the set. The retention policy
@@ -72,38 +74,55 @@ public final class Claims {
         for (ObjectNode template : set.claimTemplates()) {
             ClaimFacts claim = present.get(key(set, template, pod.ordinal()));
             if (claim != null
-                    && !isForeign(set, pod.pod(), claim)
-                    && (claim.isOwnedBy(set.uid()) != setOwns(set, pod)
-                            || claim.isOwnedBy(pod.pod().uid()) != podOwns(set, pod))) {
+                    && !isStale(set, pod.pod(), claim)
+                    && !(isRight(claim, set.uid(), setOwns(set, pod, claim))
+                            && isRight(claim, pod.pod().uid(), podOwns(set, pod, claim)))) {
                 misowned.add(claim);
             }
         }
         return misowned;
     }
 
-    /** Another controller owns the claim, or an earlier set or pod of the same name: it will be deleted with that one. */
-    private static boolean isForeign(StatefulSetFacts set, PodSummary pod, ClaimFacts claim) {
+    private static boolean isRight(ClaimFacts claim, String owner, boolean wanted) {
+        return wanted ? claim.isControlledBy(owner) : !claim.isOwnedBy(owner);
+    }
+
+    /** An earlier set or pod of the same name owns the claim: it will be deleted with that one. */
+    private static boolean isStale(StatefulSetFacts set, PodSummary pod, ClaimFacts claim) {
+        return otherOwners(set, pod, claim)
+                .anyMatch(owner ->
+                        owner.kind().equals("StatefulSet") && owner.name().equals(set.name())
+                                || owner.kind().equals("Pod")
+                                        && owner.name().equals(pod.key().name()));
+    }
+
+    private static Stream<ObjectHeader.Owner> otherOwners(StatefulSetFacts set, PodSummary pod, ClaimFacts claim) {
         return claim.owners().stream()
-                .filter(owner -> !owner.uid().equals(set.uid()) && !owner.uid().equals(pod.uid()))
-                .anyMatch(owner -> owner.controller()
-                        || owner.kind().equals("StatefulSet") && owner.name().equals(set.name())
-                        || owner.kind().equals("Pod")
-                                && owner.name().equals(pod.key().name()));
+                .filter(owner -> !owner.uid().equals(set.uid()) && !owner.uid().equals(pod.uid()));
     }
 
-    private static boolean podOwns(StatefulSetFacts set, StatefulPod pod) {
-        return set.deletesScaledClaims() && !set.includes(pod.ordinal());
+    /** The policy does not apply to a claim that has another controller. */
+    private static boolean isOurs(StatefulSetFacts set, StatefulPod pod, ClaimFacts claim) {
+        return otherOwners(set, pod.pod(), claim).noneMatch(ObjectHeader.Owner::controller);
     }
 
-    private static boolean setOwns(StatefulSetFacts set, StatefulPod pod) {
-        return set.deletesClaims() && !podOwns(set, pod);
+    private static boolean podOwns(StatefulSetFacts set, StatefulPod pod, ClaimFacts claim) {
+        return set.deletesScaledClaims() && !set.includes(pod.ordinal()) && isOurs(set, pod, claim);
+    }
+
+    private static boolean setOwns(StatefulSetFacts set, StatefulPod pod, ClaimFacts claim) {
+        return set.deletesClaims() && !podOwns(set, pod, claim) && isOurs(set, pod, claim);
     }
 
     /** A strategic merge patch that gives the claim the owners of the policy. */
     public static ObjectNode owning(StatefulSetFacts set, StatefulPod pod, ClaimFacts claim) {
         ObjectNode patch = Json.object();
         ArrayNode owners = patch.putObject("metadata").put("uid", claim.uid()).putArray("ownerReferences");
-        change(owners, claim, Owners.controllerReference("apps/v1", "StatefulSet", set.object()), setOwns(set, pod));
+        change(
+                owners,
+                claim,
+                Owners.controllerReference("apps/v1", "StatefulSet", set.object()),
+                setOwns(set, pod, claim));
         ObjectNode reference = Json.object()
                 .put("apiVersion", "v1")
                 .put("kind", "Pod")
@@ -111,15 +130,21 @@ public final class Claims {
                 .put("uid", pod.pod().uid())
                 .put("controller", true)
                 .put("blockOwnerDeletion", true);
-        change(owners, claim, reference, podOwns(set, pod));
+        change(owners, claim, reference, podOwns(set, pod, claim));
+        // Without an order, a new owner would come before the others.
+        ArrayNode order = Json.child(patch, "metadata").putArray("$setElementOrder/ownerReferences");
+        otherOwners(set, pod.pod(), claim).forEach(owner -> order.addObject().put("uid", owner.uid()));
+        owners.valueStream()
+                .filter(owner -> !owner.has("$patch"))
+                .forEach(owner -> order.addObject().set("uid", owner.get("uid")));
         return patch;
     }
 
     private static void change(ArrayNode owners, ClaimFacts claim, ObjectNode reference, boolean wanted) {
         String uid = Json.text(reference, "uid");
-        if (wanted && !claim.isOwnedBy(uid)) {
+        if (wanted) {
             owners.add(reference);
-        } else if (!wanted && claim.isOwnedBy(uid)) {
+        } else if (claim.isOwnedBy(uid)) {
             owners.addObject().put("$patch", "delete").put("uid", uid);
         }
     }

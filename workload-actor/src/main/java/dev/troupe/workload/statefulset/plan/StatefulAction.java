@@ -18,6 +18,9 @@ public sealed interface StatefulAction {
     /** Deletes the pod. */
     record Delete(PodSummary pod) implements StatefulAction {}
 
+    /** Deletes an outdated pod that is not ready, and for which the set would otherwise wait for ever. */
+    record Abandon(PodSummary pod) implements StatefulAction {}
+
     /** Restores the labels that identify the pod. */
     record Identify(StatefulPod pod) implements StatefulAction {}
 

@@ -1,5 +1,6 @@
 package dev.troupe.workload.statefulset.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Instant;
@@ -9,7 +10,7 @@ import java.time.Instant;
  *
  * @param ordinal the number at the end of its name, -1 if it is none of the set's names
  */
-public record StatefulPod(PodSummary pod, int ordinal) {
+public record StatefulPod(PodSummary pod, int ordinal, PodTrouble trouble) {
     /** The label with the name of the pod's revision. */
     public static final String REVISION = "controller-revision-hash";
     /** The label with the pod's name, by which a Service can select a single pod. */
@@ -19,7 +20,8 @@ public record StatefulPod(PodSummary pod, int ordinal) {
 
     /** @param set the name of the StatefulSet */
     public static StatefulPod of(StoredObject object, String set) {
-        return new StatefulPod(PodSummary.of(object), ordinal(object.key().name(), set));
+        ObjectNode tree = object.tree();
+        return new StatefulPod(PodSummary.of(object, tree), ordinal(object.key().name(), set), PodTrouble.of(tree));
     }
 
     private static int ordinal(String name, String set) {

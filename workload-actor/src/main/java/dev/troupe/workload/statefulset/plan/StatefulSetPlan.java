@@ -10,8 +10,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +23,17 @@ import org.jspecify.annotations.Nullable;
  * stops the one with the highest ordinal first. A parallel set starts and stops pods at once, but also updates them one
  * after the other.
  *
+ * <p>An ordered set does not wait for an outdated pod that is stuck, but replaces it (ADR 42).
+ *
  * @param pods its pods, including those to be adopted
- * @param again when a failed pod may be replaced, null if there is none to wait for
+ * @param again when a failed or stuck pod may be replaced, null if there is none to wait for
  */
 public record StatefulSetPlan(
         List<StatefulAction> actions,
         List<StatefulPod> pods,
         @Nullable Duration again) {
+    /** How long an outdated pod that shows no error may take to become ready for the first time. */
+    private static final Duration FIRST_READINESS = Duration.ofMinutes(5);
 
     /**
      * The revisions of a set.
@@ -41,6 +47,7 @@ public record StatefulSetPlan(
      * @param all the pods that the set owns, and orphans that match its selector
      * @param claims the claims in the set's namespace
      * @param notBefore when a failed pod with this name may be replaced
+     * @param abandoned the names of stuck pods that were deleted, and have no successor yet
      */
     public static StatefulSetPlan decide(
             StatefulSetFacts set,
@@ -48,6 +55,7 @@ public record StatefulSetPlan(
             Map<ResourceKey, ClaimFacts> claims,
             Revisions revisions,
             Function<String, Instant> notBefore,
+            Set<String> abandoned,
             Instant now) {
         List<StatefulAction> membership = new ArrayList<>();
         List<StatefulPod> pods = new ArrayList<>();
@@ -65,7 +73,7 @@ public record StatefulSetPlan(
         if (set.terminating() || !membership.isEmpty()) {
             return new StatefulSetPlan(membership, pods, null);
         }
-        Round round = new Round(set, pods, claims, revisions, notBefore, now);
+        Round round = new Round(set, pods, claims, revisions, notBefore, abandoned, now);
         return new StatefulSetPlan(round.actions(), pods, round.again);
     }
 
@@ -82,6 +90,15 @@ public record StatefulSetPlan(
                 .toList();
     }
 
+    /** The names of the stuck pods that are deleted. */
+    public List<String> abandoned() {
+        return actions.stream()
+                .flatMap(action -> action instanceof StatefulAction.Abandon(PodSummary pod)
+                        ? Stream.of(pod.key().name())
+                        : Stream.empty())
+                .toList();
+    }
+
     /** Collects the actions that are possible now. */
     private static final class Round {
         private final StatefulSetFacts set;
@@ -89,6 +106,7 @@ public record StatefulSetPlan(
         private final Map<ResourceKey, ClaimFacts> claims;
         private final Revisions revisions;
         private final Function<String, Instant> notBefore;
+        private final Set<String> abandoned;
         private final Instant now;
         private @Nullable Duration again;
         private final List<StatefulAction> actions = new ArrayList<>();
@@ -99,12 +117,14 @@ public record StatefulSetPlan(
                 Map<ResourceKey, ClaimFacts> claims,
                 Revisions revisions,
                 Function<String, Instant> notBefore,
+                Set<String> abandoned,
                 Instant now) {
             this.set = set;
             pods.forEach(pod -> this.pods.put(pod.ordinal(), pod));
             this.claims = claims;
             this.revisions = revisions;
             this.notBefore = notBefore;
+            this.abandoned = abandoned;
             this.now = now;
         }
 
@@ -144,6 +164,10 @@ public record StatefulSetPlan(
                 }
                 return false;
             }
+            if (isStuck(each)) {
+                actions.add(new StatefulAction.Abandon(pod));
+                return false;
+            }
             if (pod.phase().equals("Pending")
                     && !Claims.missing(set, ordinal, claims).isEmpty()) {
                 actions.add(new StatefulAction.Claim(each));
@@ -156,9 +180,41 @@ public record StatefulSetPlan(
 
         /** Whether a finished pod may be replaced; pods that fail repeatedly must wait. */
         private boolean mayBeReplaced(PodSummary pod) {
-            Duration wait = pod.phase().equals("Failed")
-                    ? Duration.between(now, notBefore.apply(pod.key().name()))
-                    : Duration.ZERO;
+            return !pod.phase().equals("Failed")
+                    || hasCome(notBefore.apply(pod.key().name()));
+        }
+
+        /** Whether the pod keeps the set from the very update that would replace it. A parallel set does not wait. */
+        private boolean isStuck(StatefulPod each) {
+            PodSummary pod = each.pod();
+            boolean outdated = set.rolling() && each.ordinal() - set.start() >= partition() && !isUpdated(each);
+            if (set.parallel() || !outdated || pod.ready() || pod.terminating() || pod.nodeLost()) {
+                return false;
+            }
+            if (!each.revision().equals(revisions.current().name())) {
+                return true; // its update was taken back or overtaken
+            }
+            if (pods.values().stream().anyMatch(other -> isUpdated(other) && !other.available(set, now))) {
+                return false; // the new template may be the worse one
+            }
+            return switch (each.trouble()) {
+                case NONE -> false;
+                case NEVER_READY -> hasCome(pod.createdAt().plus(FIRST_READINESS));
+                case FAILING -> true;
+            };
+        }
+
+        private boolean isUpdated(StatefulPod each) {
+            return each.revision().equals(revisions.update().name());
+        }
+
+        private int partition() {
+            return set.partition() == null ? 0 : set.partition();
+        }
+
+        /** Whether it is that late; if not, the set looks again then. */
+        private boolean hasCome(Instant time) {
+            Duration wait = Duration.between(now, time);
             if (wait.isPositive()) {
                 again = again == null || wait.compareTo(again) < 0 ? wait : again;
             }
@@ -172,6 +228,7 @@ public record StatefulSetPlan(
             boolean previous = partition != null
                     ? position < partition
                     : set.rolling()
+                            && !abandoned.contains(set.podName(ordinal))
                             && position < set.status().path("currentReplicas").asInt();
             return previous ? revisions.current() : revisions.update();
         }
@@ -204,14 +261,12 @@ public record StatefulSetPlan(
 
         /** Replaces the outdated pod with the highest ordinal if all pods above it are available. */
         private void update() {
-            int partition = set.partition() == null ? 0 : set.partition();
-            for (int position = set.replicas() - 1; position >= partition; position--) {
+            for (int position = set.replicas() - 1; position >= partition(); position--) {
                 StatefulPod each = pods.get(set.start() + position);
                 if (each == null || each.pod().finished()) {
                     return;
                 }
-                boolean outdated = !each.revision().equals(revisions.update().name());
-                if (outdated && !each.pod().terminating()) {
+                if (!isUpdated(each) && !each.pod().terminating()) {
                     actions.add(new StatefulAction.Delete(each.pod()));
                     return;
                 }

@@ -93,4 +93,14 @@ class ReplicaProposalTest {
         PodGroups pods = with(measured(100), Set.of(), Set.of("pod-1", "pod-2", "pod-3"));
         assertThat(replicas(new AverageValue(200), pods, 2)).isLessThanOrEqualTo(2);
     }
+
+    @Test
+    void theExtraPodsOfARolloutAddNoReplicas() {
+        assertThat(replicas(utilization(95), measured(750, 750), 1)).isEqualTo(1);
+        assertThat(replicas(utilization(80), measured(700, 700, 700, 700, 700), 4))
+                .isEqualTo(4);
+        assertThat(replicas(utilization(50), measured(600, 600, 600, 600), 2)).isEqualTo(3);
+        assertThat(replicas(utilization(50), measured(100, 100, 100, 100, 100), 4))
+                .isEqualTo(1);
+    }
 }
