@@ -20,6 +20,7 @@ import dev.troupe.service.ServiceProxy;
 import dev.troupe.service.adapter.BridgeNetfilter;
 import dev.troupe.service.adapter.BridgedRuleset;
 import dev.troupe.service.adapter.ConntrackCommand;
+import dev.troupe.service.adapter.ConntrackSettings;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.LoopbackAddress;
 import dev.troupe.service.adapter.MulticastHeartbeats;
@@ -122,6 +123,7 @@ record PodNetworking(
         NftablesProxier packets = new NftablesProxier(
                 policy, packetRules(policy), new ConntrackCommand(), new RouteLocalnet(network.bridge()));
         packets.keepEarlierRules();
+        setConntrackSettings();
         return new PodNetworking(
                 node.name(),
                 chosen,
@@ -145,6 +147,14 @@ record PodNetworking(
         } catch (IOException e) {
             LOG.warn("Services hide the client's address between pods of this node: {}", Failures.text(e));
             return false;
+        }
+    }
+
+    private static void setConntrackSettings() {
+        try {
+            new ConntrackSettings().set();
+        } catch (IOException e) {
+            LOG.warn("the kernel keeps its own settings for tracked connections: {}", Failures.text(e));
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,8 +41,14 @@ public record ServicePort(
      * @param address of a pod
      * @param port at that address
      * @param local whether it is on this node
+     * @param ready false if it only serves while it terminates
      */
-    public record Backend(IpAddress address, int port, boolean local) implements Comparable<Backend> {
+    public record Backend(IpAddress address, int port, boolean local, boolean ready) implements Comparable<Backend> {
+        /** A ready one. */
+        public Backend(IpAddress address, int port, boolean local) {
+            this(address, port, local, true);
+        }
+
         public Backend {
             requireV4(address);
             requirePort(port);
@@ -137,7 +144,7 @@ public record ServicePort(
                         .flatMap(address -> IpAddress.readV4(address).stream())
                         .toList(),
                 ServiceSpecs.balancers(service),
-                sources(spec));
+                sources(service));
         return new ServicePort(
                 ServiceSpecs.name(service),
                 Json.text(port, "protocol").toLowerCase(Locale.ROOT),
@@ -153,19 +160,26 @@ public record ServicePort(
     }
 
     /** The networks that may use load balancers' addresses. As in Kubernetes, spaces and host bits are allowed. */
-    private static List<IpNetwork> sources(JsonNode spec) {
-        return Json.texts(spec.path("loadBalancerSourceRanges")).stream()
+    private static List<IpNetwork> sources(JsonNode service) {
+        List<String> ranges = Json.texts(service.at("/spec/loadBalancerSourceRanges"));
+        if (ranges.isEmpty()) {
+            // Older versions have stored annotations without a check; these must not take the Service away.
+            return OldAnnotations.sourceRanges(service).stream()
+                    .flatMap(source -> IpNetwork.around(source).stream())
+                    .toList();
+        }
+        return ranges.stream()
                 .map(source -> IpNetwork.around(source.strip())
                         .orElseThrow(() -> new IllegalArgumentException("not a network: " + source)))
                 .toList();
     }
 
-    /** The ready ones; if there are none, those that still serve while they terminate. */
+    /** The ready ones, and those that still serve while they terminate. */
     private static List<Backend> backends(JsonNode port, Collection<? extends JsonNode> slices, String node) {
         TreeSet<Backend> ready = new TreeSet<>();
         TreeSet<Backend> ending = new TreeSet<>();
         for (JsonNode slice : slices) {
-            int target = Json.text(slice, "addressType").equals("IPv4") ? target(port, slice) : 0;
+            int target = ServiceSpecs.isBalancedSlice(slice) ? target(port, slice) : 0;
             if (target == 0) {
                 continue;
             }
@@ -175,18 +189,18 @@ public record ServicePort(
                 if (address.isEmpty()) {
                     continue;
                 }
-                Backend backend = new Backend(
-                        address.get(), target, Json.text(endpoint, "nodeName").equals(node));
+                boolean local = Json.text(endpoint, "nodeName").equals(node);
                 JsonNode conditions = endpoint.path("conditions");
                 if (conditions.path("ready").asBoolean(true)) {
-                    ready.add(backend);
+                    ready.add(new Backend(address.get(), target, local, true));
                 } else if (conditions.path("serving").asBoolean()
                         && conditions.path("terminating").asBoolean()) {
-                    ending.add(backend);
+                    ending.add(new Backend(address.get(), target, local, false));
                 }
             }
         }
-        return List.copyOf(ready.isEmpty() ? ending : ready);
+        ready.addAll(ending); // one that is in both stays ready
+        return List.copyOf(ready);
     }
 
     private static int target(JsonNode port, JsonNode slice) {
@@ -200,17 +214,21 @@ public record ServicePort(
         return 0;
     }
 
-    /** How many pods of this node are behind the ports of a Service. */
+    /** How many ready pods of this node are behind the ports of a Service. */
     public static int localBackends(Collection<ServicePort> ports) {
         return (int) ports.stream()
                 .flatMap(port -> port.backends(true).stream())
+                .filter(Backend::ready)
                 .map(Backend::address)
                 .distinct()
                 .count();
     }
 
-    /** The backends that a client may reach. */
+    /** The backends that a client may reach: the ready ones; if there are none, those that terminate. */
     List<Backend> backends(boolean localOnly) {
-        return localOnly ? backends.stream().filter(Backend::local).toList() : backends;
+        List<Backend> allowed =
+                localOnly ? backends.stream().filter(Backend::local).toList() : backends;
+        List<Backend> ready = allowed.stream().filter(Backend::ready).toList();
+        return ready.isEmpty() ? allowed : ready;
     }
 }

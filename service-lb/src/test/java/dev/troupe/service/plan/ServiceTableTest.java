@@ -101,6 +101,36 @@ class ServiceTableTest {
     }
 
     @Test
+    void aNodeWhosePodsEndServesItsClientsButIsNotHealthy() {
+        JsonNode slice =
+                slice("web", endpoint("10.17.1.8", "node-1", ENDING) + "," + endpoint("10.17.2.3", "node-2", READY));
+        List<ServicePort> ports = ServicePort.of(
+                service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), "node-1", Set.of());
+        assertThat(ServicePort.localBackends(ports)).isZero();
+        assertThat(ServiceTable.of(ports).nodeBackends()).containsEntry("tcp . 30080 . 0", "10.17.1.8 . 8080");
+        assertThat(ServiceTable.of(ports).backends().values()).containsExactly("10.17.2.3 . 8080");
+    }
+
+    @Test
+    void aHeadlessSliceGetsNoConnections() {
+        JsonNode slice = slice("web", endpoint("10.17.1.2", "node-1", READY));
+        slice.withObject("/metadata/labels").put("service.kubernetes.io/headless", "");
+        assertThat(backends(slice)).isEmpty();
+    }
+
+    @Test
+    void theOldAnnotationLimitsTheSources() {
+        JsonNode service = service("web", "");
+        service.withObject("/metadata/annotations")
+                .put("service.beta.kubernetes.io/load-balancer-source-ranges", "10.1.0.0/16, 10.2.0.0/16");
+        assertThat(ServicePort.of(service, List.of(), "node-1", Set.of())
+                        .getFirst()
+                        .outside()
+                        .sources())
+                .hasToString("[10.1.0.0/16, 10.2.0.0/16]");
+    }
+
+    @Test
     void localPoliciesKeepToThisNodesPodsAndTheClientsAddress() {
         ServiceTable table = table(
                 "\"externalTrafficPolicy\": \"Local\", \"internalTrafficPolicy\": \"Local\",",
