@@ -90,6 +90,26 @@ class NodeAgentResizeTest {
     }
 
     @Test
+    void containerWithoutALimitRestartsForThatOfThePod() {
+        PodBuilder pod = agent.pod("web");
+        pod.spec().set("resources", Json.read("{\"limits\":{\"cpu\":\"500m\"}}"));
+        AgentHarness.mainContainer(pod)
+                .set("resizePolicy", Json.read("[{\"resourceName\":\"cpu\",\"restartPolicy\":\"RestartContainer\"}]"));
+        agent.cluster.create(pod);
+        agent.awaitPhase("web", "Running");
+        agent.cluster.edit(
+                AgentHarness.key("web"),
+                tree -> tree.withObject("/spec/resources/limits").put("cpu", "1"));
+        agent.awaitStatus(
+                "web",
+                status -> status.at("/containerStatuses/0/restartCount").asInt() == 1
+                        && status.at("/resources/limits/cpu").asText().equals("1"));
+        agent.settle();
+        assertThat(agent.container("web").path("restartCount").asInt()).isEqualTo(1);
+        assertThat(agent.container("web").path("state").has("running")).isTrue();
+    }
+
+    @Test
     void waitsForOthersToLeave() throws Exception {
         run("web", "500m", "NotRequired");
         run("other", "1", "NotRequired");

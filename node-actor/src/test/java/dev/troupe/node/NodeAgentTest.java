@@ -245,6 +245,7 @@ class NodeAgentTest {
         agent.cluster.create(agent.pod("big").request("cpu", "4"));
         agent.awaitPhase("big", "Failed");
         assertThat(agent.status("big").path("reason").asText()).isEqualTo("OutOfcpu");
+        assertThat(agent.status("big").path("observedGeneration").asInt()).isEqualTo(1);
         assertThat(agent.status("big").path("message").asText())
                 .isEqualTo("Pod was rejected: Node didn't have enough resource: cpu, requested: 4000, used: 0,"
                         + " capacity: 2000");

@@ -54,6 +54,10 @@ final class AtomicWriter {
             Path target = fresh.resolve(file.getKey());
             createFolders(fresh, target);
             Files.write(target, file.getValue().bytes());
+            Long owner = file.getValue().owner();
+            if (owner != null) {
+                Files.setAttribute(target, "unix:uid", Math.toIntExact(owner));
+            }
             VolumeOwnership.setMode(target, file.getValue().mode());
         }
         if (group != null) {

@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class NodeVolumes implements VolumeManager {
     private static final Logger LOG = LoggerFactory.getLogger(NodeVolumes.class);
     private static final int EVERYBODY = 0777;
+    /** As in /tmp, users delete only their own files. */
+    private static final int STICKY = 01000;
+
     private static final String IMAGES = "kubernetes.io~image";
 
     /** How long a pod waits for the update of a volume that it can use already. */
@@ -164,7 +167,7 @@ public final class NodeVolumes implements VolumeManager {
                 Path path = folder.resolve("kubernetes.io~empty-dir").resolve(empty.name());
                 if (!Files.isDirectory(path) || (empty.inMemory() && isNoMount(path))) {
                     create(path, empty.inMemory(), empty.sizeBytes(), Mounts.Purpose.SCRATCH);
-                    VolumeOwnership.setMode(path, EVERYBODY);
+                    VolumeOwnership.setMode(path, empty.inMemory() ? EVERYBODY | STICKY : EVERYBODY);
                     if (group != null) {
                         VolumeOwnership.giveToGroup(path, group, false);
                     }

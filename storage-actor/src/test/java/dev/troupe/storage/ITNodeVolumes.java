@@ -123,6 +123,13 @@ class ITNodeVolumes {
     }
 
     @Test
+    void emptyDirInMemoryIsSticky() throws IOException {
+        String volume = "{\"name\":\"m\",\"emptyDir\":{\"medium\":\"Memory\"}}";
+        Path path = at(mount(pod(volume, ",\"securityContext\":{\"fsGroup\":2000}")), "m");
+        assertThat(VolumeOwnership.mode(path)).isEqualTo(03777);
+    }
+
+    @Test
     void imageIsMountedOnce() throws IOException {
         Pod pod = pod("{\"name\":\"i\",\"image\":{\"reference\":\"busybox:1.37\"}}", "");
         Path path = at(mount(pod), "i");

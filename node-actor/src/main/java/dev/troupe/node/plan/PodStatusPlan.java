@@ -50,6 +50,10 @@ public final class PodStatusPlan {
         ObjectNode status = Json.object();
         PodWorkerState.Rejection rejection = memory.rejection();
         status.put("startTime", current.path("startTime").asText(Timestamps.format(now)));
+        Long generation = pod.getMetadata().getGeneration();
+        if (generation != null) {
+            status.put("observedGeneration", Math.toIntExact(generation));
+        }
         if (rejection != null) {
             status.put("phase", "Failed").put("reason", rejection.reason());
             status.put("message", "Pod was rejected: " + rejection.message());
@@ -63,10 +67,6 @@ public final class PodStatusPlan {
         String coming = phase(pod, current, memory, init, ordinary, running);
         String phase = shown(coming, PodPhase.of(current), observed, memory);
         boolean sandboxReady = observed.readySandbox().isPresent() && !PodPhase.isTerminal(phase);
-        Long generation = pod.getMetadata().getGeneration();
-        if (generation != null) {
-            status.put("observedGeneration", Math.toIntExact(generation));
-        }
         status.put("phase", phase);
         reason(current, memory, status);
         PodConditions conditions = new PodConditions(pod, current.path("conditions"), now);

@@ -114,8 +114,15 @@ public record PodWorkerState(
     /** Why the node rejects a pod: a kubelet's reason and message. */
     public record Rejection(String reason, String message) {}
 
-    /** The requests and limits with which an instance runs; null if it has none. */
-    public record Given(String instanceId, @Nullable ResourceRequirements resources) {}
+    /**
+     * The requests and limits with which an instance runs; null if it has none.
+     *
+     * @param whole those that the pod had then, whose limits apply where the container has none
+     */
+    public record Given(
+            String instanceId,
+            @Nullable ResourceRequirements resources,
+            @Nullable ResourceRequirements whole) {}
 
     /** A resize for which the node lacks resources, and when to try it again. */
     public record Unmet(Resizing.Waiting why, Instant retryAt) {}

@@ -165,15 +165,28 @@ public final class Resizing {
     }
 
     private static boolean isDue(Pod pod, Container container, Instance instance, PodWorkerState memory) {
-        return instance.running() && !same(of(pod, container, instance, memory), container.getResources());
+        return instance.running()
+                && RESIZABLE.stream().anyMatch(resource -> differs(pod, container, instance, memory, resource));
     }
 
     /** Whether a running container gets its new resources only by a restart, as its resize policy says. */
     static boolean needsRestart(Pod pod, Container container, Instance instance, PodWorkerState memory) {
-        ResourceRequirements has = of(pod, container, instance, memory);
         return container.getResizePolicy().stream()
                 .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
-                .anyMatch(policy -> !same(has, container.getResources(), policy.getResourceName()));
+                .anyMatch(policy -> differs(pod, container, instance, memory, policy.getResourceName()));
+    }
+
+    /** Whether an instance has another amount than it should. A container without a limit has that of the pod. */
+    private static boolean differs(
+            Pod pod, Container container, Instance instance, PodWorkerState memory, String resource) {
+        if (!same(of(pod, container, instance, memory), container.getResources(), resource)) {
+            return true;
+        }
+        PodWorkerState.Given given = memory.given().get(container.getName());
+        ResourceRequirements whole =
+                given != null && given.instanceId().equals(instance.id()) ? given.whole() : ofPod(pod, memory);
+        return amount(container.getResources(), resource, true) == 0
+                && amount(whole, resource, true) != amount(pod.getSpec().getResources(), resource, true);
     }
 
     private static boolean same(@Nullable ResourceRequirements one, @Nullable ResourceRequirements other) {

@@ -152,7 +152,7 @@ final class ContainerSteps {
                     .thenCompose(_ -> runtime.startContainer(id))
                     .<Outcome>thenApply(done -> {
                         events.normal(place, "Started", "Started container " + config.name());
-                        return new Outcome.Started(id, null);
+                        return new Outcome.Started(id, null, null);
                     })
                     .exceptionally(failure -> failed("RunContainerError", Failures.text(failure), place, events));
         });

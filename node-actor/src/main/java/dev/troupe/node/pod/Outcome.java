@@ -20,8 +20,14 @@ public sealed interface Outcome {
      */
     record ImageFailed(String reason, String message, boolean pulled) implements Outcome {}
 
-    /** @param resources the container's; null for none */
-    record Started(String instanceId, @Nullable ResourceRequirements resources) implements Outcome {}
+    /**
+     * @param resources the container's; null for none
+     * @param whole the pod's; null for none
+     */
+    record Started(
+            String instanceId,
+            @Nullable ResourceRequirements resources,
+            @Nullable ResourceRequirements whole) implements Outcome {}
 
     /** @param given by container */
     record Resized(Map<String, PodWorkerState.Given> given) implements Outcome {}

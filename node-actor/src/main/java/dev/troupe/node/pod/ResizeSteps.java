@@ -44,7 +44,10 @@ final class ResizeSteps {
         for (String name : step.containers()) {
             Container container = Pods.container(pod, name).orElseThrow();
             String id = observed.latest(name).orElseThrow().id();
-            given.put(name, new PodWorkerState.Given(id, container.getResources()));
+            given.put(
+                    name,
+                    new PodWorkerState.Given(
+                            id, container.getResources(), pod.getSpec().getResources()));
             checked = checked.thenCompose(done -> check(pod, container, id));
         }
         return checked.thenApplyAsync(done -> cgroups.release(group(pod)), blocking)
@@ -59,7 +62,7 @@ final class ResizeSteps {
                     events.normal("ResizeCompleted", "Pod resize completed");
                     given.put(
                             Resizing.WHOLE,
-                            new PodWorkerState.Given("", pod.getSpec().getResources()));
+                            new PodWorkerState.Given("", pod.getSpec().getResources(), null));
                     return new Outcome.Resized(given);
                 });
     }
@@ -117,7 +120,10 @@ final class ResizeSteps {
             }
         }
         return outcome instanceof Outcome.Started started
-                ? new Outcome.Started(started.instanceId(), container.getResources())
+                ? new Outcome.Started(
+                        started.instanceId(),
+                        container.getResources(),
+                        pod.getSpec().getResources())
                 : outcome;
     }
 

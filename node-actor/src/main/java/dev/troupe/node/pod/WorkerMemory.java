@@ -128,7 +128,9 @@ final class WorkerMemory {
             case Outcome.Started started -> {
                 if (step instanceof PodAction.StartContainer start) {
                     startFailures.remove(start.container());
-                    given.put(start.container(), new PodWorkerState.Given(started.instanceId(), started.resources()));
+                    given.put(
+                            start.container(),
+                            new PodWorkerState.Given(started.instanceId(), started.resources(), started.whole()));
                 }
             }
             case Outcome.Resized resized -> {

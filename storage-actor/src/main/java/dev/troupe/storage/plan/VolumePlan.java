@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
@@ -21,14 +23,18 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the volumes of one pod. */
 public final class VolumePlan {
     private static final long TOKEN_SECONDS = 3600;
     private static final int DEFAULT_MODE = 0644;
+    private static final int OWNER_ONLY = 0600;
     private static final String CONFIG_MAP = "kubernetes.io~configmap";
     private static final String SECRET = "kubernetes.io~secret";
     private static final String DOWNWARD_API = "kubernetes.io~downward-api";
@@ -264,8 +270,26 @@ public final class VolumePlan {
         String audience = token.getAudience() == null ? "" : token.getAudience();
         long seconds = token.getExpirationSeconds() == null ? TOKEN_SECONDS : token.getExpirationSeconds();
         byte[] content = objects.token(pod, audience, seconds).getBytes(StandardCharsets.UTF_8);
-        return Map.of(
-                checked(token.getPath()), new FileContent(content, defaultMode == null ? DEFAULT_MODE : defaultMode));
+        Long user = commonUser();
+        var security = pod.getSpec().getSecurityContext();
+        // A group gets its right to read with the whole volume.
+        boolean hasReader = user != null || (security != null && security.getFsGroup() != null);
+        int mode = hasReader ? OWNER_ONLY : Objects.requireNonNullElse(defaultMode, DEFAULT_MODE);
+        return Map.of(checked(token.getPath()), new FileContent(content, mode, user));
+    }
+
+    /** The user as whom all containers run; null if they differ, or if an image decides. */
+    private @Nullable Long commonUser() {
+        var spec = pod.getSpec();
+        Optional<Long> ofPod = Optional.ofNullable(spec.getSecurityContext()).map(PodSecurityContext::getRunAsUser);
+        Set<Optional<Long>> users = Stream.concat(
+                        Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+                                .map(container -> Optional.ofNullable(container.getSecurityContext())),
+                        spec.getEphemeralContainers().stream()
+                                .map(container -> Optional.ofNullable(container.getSecurityContext())))
+                .map(context -> context.map(SecurityContext::getRunAsUser).or(() -> ofPod))
+                .collect(Collectors.toSet());
+        return users.size() == 1 ? users.iterator().next().orElse(null) : null;
     }
 
     /** The API has validated it already; a path that leads out of the volume would be written as root. */

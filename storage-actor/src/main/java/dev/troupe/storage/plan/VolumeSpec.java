@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The desired state of one volume of a pod on this node. */
 public sealed interface VolumeSpec {
@@ -103,12 +105,22 @@ public sealed interface VolumeSpec {
     record Content(String name, String plugin, boolean inMemory, Map<String, FileContent> files)
             implements VolumeSpec {}
 
-    /** @param mode permissions, as {@code 0644} */
+    /**
+     * @param mode permissions, as {@code 0644}
+     * @param owner the id of a user; null for root
+     */
     @SuppressWarnings("ArrayRecordComponent") // compared by equals below, never changed
-    record FileContent(byte[] bytes, int mode) {
+    record FileContent(byte[] bytes, int mode, @Nullable Long owner) {
+        public FileContent(byte[] bytes, int mode) {
+            this(bytes, mode, null);
+        }
+
         @Override
         public boolean equals(Object other) {
-            return other instanceof FileContent o && mode == o.mode && Arrays.equals(bytes, o.bytes);
+            return other instanceof FileContent o
+                    && mode == o.mode
+                    && Objects.equals(owner, o.owner)
+                    && Arrays.equals(bytes, o.bytes);
         }
 
         @Override

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClaimedVolumeTest {
     private final ObjectNode claim = (ObjectNode) Json.read("""
@@ -128,5 +130,24 @@ class ClaimedVolumeTest {
     void anIpv6AddressOfAServerIsInBrackets() {
         assertThat(plan("\"nfs\": {\"server\": \"2001:db8::1\", \"path\": \"/export\"}"))
                 .containsExactly(new VolumeSpec.Network("files", "[2001:db8::1]:/export", List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                 | {}                  | 644 |
+            {"runAsUser": 1000}                | {}                  | 600 | 1000
+            {"fsGroup": 2000}                  | {}                  | 600 |
+            {"runAsUser": 1000, "fsGroup": 20} | {"runAsUser": 1000} | 600 | 1000
+            {"runAsUser": 1000}                | {"runAsUser": 1001} | 644 |
+            {}                                 | {"runAsUser": 1001} | 644 |
+            """)
+    void aTokenIsOnlyForTheUserOrGroupOfAllContainers(String ofPod, String ofInit, String mode, @Nullable Long owner) {
+        Pod pod = Json.as(Json.read("""
+            {"spec": {"securityContext": %s, "initContainers": [{"securityContext": %s}], "containers": [{}],
+             "volumes": [{"name": "t", "projected": {"sources": [{"serviceAccountToken": {"path": "token"}}]}}]}}""".formatted(ofPod, ofInit)), Pod.class);
+        VolumeSpec planned = new VolumePlan(pod, new Objects())
+                .volume(pod.getSpec().getVolumes().getFirst());
+        assertThat(((VolumeSpec.Content) planned).files())
+                .containsEntry("token", new VolumeSpec.FileContent(new byte[0], Integer.parseInt(mode, 8), owner));
     }
 }
