@@ -106,6 +106,7 @@ public final class NodeJoinHandler implements NodeJoinService {
                         key,
                         request.name(),
                         Stream.concat(Stream.of(request.name()), request.addresses().stream())
+                                .filter(name -> request.control() || settings.certifies(name))
                                 .toList(),
                         request.control() ? NodeIdentity.Role.CONTROL : NodeIdentity.Role.WORKER,
                         parts.clock().instant())),
@@ -138,7 +139,7 @@ public final class NodeJoinHandler implements NodeJoinService {
                 key(certificateRequest),
                 node,
                 Stream.concat(Stream.of(node), addresses.stream())
-                        .filter(name -> reserved.refusal(name).isEmpty())
+                        .filter(name -> reserved.refusal(name).isEmpty() && settings.certifies(name))
                         .toList(),
                 NodeIdentity.Role.WORKER,
                 parts.clock().instant()));

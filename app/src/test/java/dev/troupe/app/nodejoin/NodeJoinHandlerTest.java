@@ -52,6 +52,7 @@ class NodeJoinHandlerTest {
                         "api:6443",
                         false,
                         List.of("192.0.2.100"),
+                        List.of("nodes.example.com"),
                         new NodeCredentials.Overlay(7, 8472),
                         Optional.empty()),
                 new NodeJoinHandler.Parts(
@@ -201,6 +202,18 @@ class NodeJoinHandlerTest {
         assertThat(names(nodes.admit(request("kubernetes-2", "192.0.2.9", "worker"), WORKER_TOKEN)
                         .certificate()))
                 .containsExactlyInAnyOrder("kubernetes-2", "192.0.2.9");
+    }
+
+    @Test
+    void aWorkerGetsNoCertificateForAWebsite() {
+        for (String name : List.of("www.example.com", "nodes.example.com", "badnodes.example.com")) {
+            assertThat(names(nodes.admit(request(name, "192.0.2.9", "worker"), WORKER_TOKEN).certificate()))
+                    .containsExactly("192.0.2.9");
+            assertThat(names(nodes.renew(name, List.of("192.0.2.9", name), SigningRequest.create(name).pem())))
+                    .containsExactly("192.0.2.9");
+        }
+        assertThat(names(nodes.admit(request("k9.nodes.example.com", "192.0.2.9", "worker"), WORKER_TOKEN).certificate()))
+                .containsExactlyInAnyOrder("k9.nodes.example.com", "192.0.2.9");
     }
 
     @Test
