@@ -236,6 +236,7 @@ final class AggregationTest {
                         .map(event -> event.path("stage").asText()
                                 + event.at("/responseStatus/code").asText()))
                 .containsExactly("RequestReceived", "ResponseComplete201"));
+        assertThat(response.headers().allValues("Content-Security-Policy")).containsExactly("sandbox allow-downloads");
         JsonNode seen = Json.read(response.body());
         assertThat(seen.path("body").asText()).isEqualTo("{\"kind\":\"Flunder\"}");
         JsonNode headers = seen.path("headers");

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Authentication of clients, and the errors for others. */
 final class AuthenticationTest {
@@ -83,11 +85,34 @@ final class AuthenticationTest {
         assertThat(statusLine("http://api.example.com:8080", "")).contains(" 403 ");
     }
 
+    /** A pod's page is on localhost after {@code kubectl port-forward}. */
+    @Test
+    void aPageOnLocalhostIsForeignUnlessItsOwnProxyCalls() throws Exception {
+        String origin = "http://localhost:8001";
+        String browser = "User-Agent: Mozilla/5.0\r\n";
+        String relayed = browser + "X-Forwarded-For: 127.0.0.1\r\n";
+        assertThat(statusLine(origin, "")).contains(" 200 ");
+        assertThat(statusLine(origin, browser)).contains(" 403 ");
+        assertThat(statusLine(origin, relayed)).contains(" 200 ");
+        assertThat(statusLine(origin, relayed + "Sec-Fetch-Site: same-site\r\n"))
+                .contains(" 403 ");
+        assertThat(statusLine("https://example.com", relayed)).contains(" 403 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, 200", "same-origin, 200", "same-site, 403", "cross-site, 403"})
+    void aLinkOfAnotherWebsiteDoesNotUseTheCertificate(String site, int code) throws Exception {
+        assertThat(statusLine("Sec-Fetch-Site: " + site + "\r\n")).contains(" " + code + " ");
+    }
+
     private static String statusLine(String origin, String headers) throws Exception {
+        return statusLine("Origin: " + origin + "\r\n" + headers);
+    }
+
+    private static String statusLine(String headers) throws Exception {
         try (Socket socket =
                 server.tls(server.pki.admin()).getSocketFactory().createSocket("127.0.0.1", server.server.port())) {
-            String request = "GET " + PODS + " HTTP/1.1\r\nHost: api.example.com:6443\r\nOrigin: " + origin + "\r\n"
-                    + headers + "\r\n";
+            String request = "GET " + PODS + " HTTP/1.1\r\nHost: api.example.com:6443\r\n" + headers + "\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return FakeRuntime.head(socket.getInputStream()).lines().findFirst().orElseThrow();
         }

@@ -22,6 +22,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +80,8 @@ final class ProxyTest {
             } else if (exchange.getRequestURI().getPath().equals("/page")) {
                 byte[] page = "<a href=\"/there\">".getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().add("Content-Type", "text/html; charset=utf-8");
+                exchange.getResponseHeaders().add("Content-Security-Policy", "sandbox allow-same-origin");
+                exchange.getResponseHeaders().add("Service-Worker-Allowed", "/");
                 exchange.sendResponseHeaders(200, page.length);
                 exchange.getResponseBody().write(page);
             } else if (exchange.getRequestMethod().equals("HEAD")) {
@@ -137,6 +140,23 @@ final class ProxyTest {
         endpoint.putArray("addresses").add(address());
         endpoint.putObject("conditions").put("ready", true);
         return slice;
+    }
+
+    @Test
+    void aPageDoesNotGetTheOriginOfTheApi() throws Exception {
+        for (String path : List.of(PODS + "web/proxy/page", SERVICES + "web/proxy/page")) {
+            HttpResponse<String> page = server.get(path);
+            assertThat(page.headers().allValues("Content-Security-Policy"))
+                    .containsExactly("sandbox allow-same-origin", "sandbox allow-downloads");
+            assertThat(page.headers().allValues("Service-Worker-Allowed")).isEmpty();
+        }
+    }
+
+    @Test
+    void behindKubectlsProxyAPageKeepsItsOwnPolicy() throws Exception {
+        HttpResponse<String> page =
+                server.send(server.request(PODS + "web/proxy/page").header("X-Forwarded-For", "127.0.0.1"));
+        assertThat(page.headers().allValues("Content-Security-Policy")).containsExactly("sandbox allow-same-origin");
     }
 
     @Test

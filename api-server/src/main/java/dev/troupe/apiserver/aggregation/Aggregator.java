@@ -12,6 +12,7 @@ import dev.troupe.apiserver.proxy.ForwardedHeaders;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.resource.ResourceRegistry;
+import dev.troupe.apiserver.security.ForeignPages;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
 import dev.troupe.httpproxy.ReverseProxy;
@@ -182,7 +183,7 @@ public final class Aggregator {
                                 info.path() + query,
                                 headers,
                                 backends,
-                                answered -> {},
+                                answered -> ForeignPages.confine(http, answered),
                                 failure -> exchange.send(unavailable(
                                         "error trying to reach service: " + Failures.text(failure.cause())))));
         return true;

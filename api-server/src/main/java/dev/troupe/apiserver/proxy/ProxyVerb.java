@@ -5,6 +5,7 @@ import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.http.UpgradablePosts;
 import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.apiserver.security.ForeignPages;
 import dev.troupe.apiserver.security.NodePeer;
 import dev.troupe.apiserver.stream.DialFailure;
 import dev.troupe.apiserver.verb.ApiRequest;
@@ -22,7 +23,6 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -123,7 +123,7 @@ public final class ProxyVerb implements Verb {
                 (path.isEmpty() ? "/" : path) + query(http),
                 ForwardedHeaders.of(http),
                 backends,
-                headers -> answered(headers, prefix, selves),
+                headers -> answered(http, headers, prefix, selves),
                 headers -> links(headers, prefix, selves),
                 failure -> exchange.fail(refusal(failure)),
                 known);
@@ -133,17 +133,12 @@ public final class ProxyVerb implements Verb {
         return http.query() == null || http.query().isEmpty() ? "" : '?' + http.query();
     }
 
-    private static void answered(MultiMap headers, String prefix, List<String> selves) {
+    private static void answered(HttpServerRequest http, MultiMap headers, String prefix, List<String> selves) {
         String location = headers.get("Location");
         if (location != null) {
             headers.set("Location", Redirects.below(prefix, location, selves));
         }
-        // A pod must not decide which origins may access the API.
-        for (String name : List.copyOf(headers.names())) {
-            if (name.toLowerCase(Locale.ROOT).startsWith("access-control-")) {
-                headers.remove(name);
-            }
-        }
+        ForeignPages.confine(http, headers);
     }
 
     /** Rewrites the links of a page; null if the body is no HTML page or has an unknown encoding. */

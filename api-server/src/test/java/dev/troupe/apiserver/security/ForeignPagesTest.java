@@ -21,6 +21,7 @@ class ForeignPagesTest {
         "https://a b, node-1, 6443, false",
     })
     void onlyTheServersOwnPagesAndLocalClientsAreTrusted(String origin, String host, int port, boolean own) {
-        assertThat(ForeignPages.isOwn(origin, HostAndPort.create(host, port))).isEqualTo(own);
+        assertThat(ForeignPages.isOwn(origin, HostAndPort.create(host, port), true))
+                .isEqualTo(own);
     }
 }

@@ -1,11 +1,11 @@
 package dev.troupe.app.nodejoin;
 
-import dev.troupe.pki.CertificateAuthority;
-import java.util.Locale;
 import com.typesafe.config.Config;
+import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.protocol.join.NodeCredentials;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**

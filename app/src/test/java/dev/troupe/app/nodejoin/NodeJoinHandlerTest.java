@@ -207,12 +207,17 @@ class NodeJoinHandlerTest {
     @Test
     void aWorkerGetsNoCertificateForAWebsite() {
         for (String name : List.of("www.example.com", "nodes.example.com", "badnodes.example.com")) {
-            assertThat(names(nodes.admit(request(name, "192.0.2.9", "worker"), WORKER_TOKEN).certificate()))
+            assertThat(names(nodes.admit(request(name, "192.0.2.9", "worker"), WORKER_TOKEN)
+                            .certificate()))
                     .containsExactly("192.0.2.9");
-            assertThat(names(nodes.renew(name, List.of("192.0.2.9", name), SigningRequest.create(name).pem())))
+            assertThat(names(nodes.renew(
+                            name,
+                            List.of("192.0.2.9", name),
+                            SigningRequest.create(name).pem())))
                     .containsExactly("192.0.2.9");
         }
-        assertThat(names(nodes.admit(request("k9.nodes.example.com", "192.0.2.9", "worker"), WORKER_TOKEN).certificate()))
+        assertThat(names(nodes.admit(request("k9.nodes.example.com", "192.0.2.9", "worker"), WORKER_TOKEN)
+                        .certificate()))
                 .containsExactlyInAnyOrder("k9.nodes.example.com", "192.0.2.9");
     }
 

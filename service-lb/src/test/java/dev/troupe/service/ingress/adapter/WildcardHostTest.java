@@ -1,29 +1,31 @@
 package dev.troupe.service.ingress.adapter;
 
-import org.junit.jupiter.api.Tag;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.api.Json;
+import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.service.ingress.TlsSecrets;
 import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.IngressRoutes;
-import dev.troupe.service.ingress.TlsSecrets;
-import java.security.GeneralSecurityException;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.troupe.service.ingress.IngressSettings;
-import dev.troupe.api.Json;
-import java.net.Socket;
-import java.time.Duration;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import org.junit.jupiter.api.parallel.Isolated;
-import java.io.IOException;
 import dev.troupe.service.ingress.plan.RoutingTable;
-import dev.troupe.service.adapter.TakenPorts;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Map;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import java.lang.management.ManagementFactory;
-import javax.management.ObjectName;
-import javax.management.JMException;
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Clients choose the server name, so under a wildcard host anybody can ask for any number of them. */
 @Isolated("it counts objects of the whole JVM")
 @Tag("thorough")
@@ -41,7 +43,8 @@ final class WildcardHostTest {
             await().until(() -> ingress.httpsPort() != 0);
             long before = serverContexts();
             for (int i = 0; i < NAMES; i++) {
-                assertThat(shown(client, ingress.httpsPort(), "n" + i + ".shop.example")).isEqualTo("CN=*.shop.example");
+                assertThat(shown(client, ingress.httpsPort(), "n" + i + ".shop.example"))
+                        .isEqualTo("CN=*.shop.example");
             }
             // Native contexts end by their finalizer, after one collection.
             await().untilAsserted(() -> assertThat(serverContexts()).isBetween(1L, before + MOST_CONTEXTS));
