@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Settings that were annotations before they became fields. Older manifests still use them, and Kubernetes obeys. */
+/** Settings in annotations, most of which have become fields. Older manifests still use them, and Kubernetes obeys. */
 public final class OldAnnotations {
     /** Of a PersistentVolume or a claim, for {@code storageClassName}. */
     public static final String STORAGE_CLASS = "volume.beta.kubernetes.io/storage-class";
@@ -14,7 +14,17 @@ public final class OldAnnotations {
     /** Of a Service, for {@code loadBalancerSourceRanges}. */
     public static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
+    private static final String GROUP = "pv.beta.kubernetes.io/gid";
+
     private OldAnnotations() {}
+
+    /** The group that containers get with a PersistentVolume; null for none. As in Kubernetes, other texts are ignored. */
+    public static @Nullable Long group(JsonNode volume) {
+        String annotated = find(volume, GROUP);
+        return annotated != null && annotated.matches("[0-9]{1,10}") && Long.parseLong(annotated) <= Integer.MAX_VALUE
+                ? Long.valueOf(annotated)
+                : null;
+    }
 
     /** Whether a claim names a class, which may be the empty one. Otherwise it gets the default class. */
     public static boolean hasStorageClass(JsonNode claim) {

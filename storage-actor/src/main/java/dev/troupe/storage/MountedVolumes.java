@@ -1,5 +1,9 @@
 package dev.troupe.storage;
 
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import dev.troupe.api.Failures;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
@@ -17,7 +21,9 @@ final class MountedVolumes {
     private final Mounts mounts;
     private final Map<Key, Place> places = new ConcurrentHashMap<>();
 
-    private record Key(String podUid, String volume) {}
+    private final Map<String, Set<Long>> groups = new ConcurrentHashMap<>();
+
+ private record Key(String podUid, String volume) {}
 
     private record Place(Path path, boolean isMount) {}
 
@@ -53,7 +59,19 @@ final class MountedVolumes {
         }
     }
 
+    /** @param group that a volume of the pod gives its containers; null for none */
+    void addGroup(String podUid, @Nullable Long group) {
+        if (group != null) {
+            groups.computeIfAbsent(podUid, _ -> new ConcurrentSkipListSet<>()).add(group);
+        }
+    }
+
+    List<Long> groups(String podUid) {
+        return List.copyOf(groups.getOrDefault(podUid, Set.of()));
+    }
+
     void forget(String podUid) {
+        groups.remove(podUid);
         places.keySet().removeIf(key -> key.podUid().equals(podUid));
     }
 }

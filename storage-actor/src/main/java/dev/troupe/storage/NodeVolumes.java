@@ -186,6 +186,7 @@ public final class NodeVolumes implements VolumeManager {
             case VolumeSpec.LocalVolume volumeOfNode -> local.open(volumeOfNode);
             case VolumeSpec.Claimed claimed -> {
                 users.add(claimed, pod.getMetadata().getUid());
+ mounted.addGroup(pod.getMetadata().getUid(), claimed.group());
                 Path path = mount(claimed.source(), pod, folder, group);
                 users.offerToGroup(claimed, path, pod);
                 yield path;
@@ -358,6 +359,11 @@ public final class NodeVolumes implements VolumeManager {
             }
         }
         return found;
+    }
+
+    @Override
+    public List<Long> groups(String podUid) {
+        return mounted.groups(podUid);
     }
 
     @Override

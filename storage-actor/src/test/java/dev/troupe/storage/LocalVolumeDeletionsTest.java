@@ -197,4 +197,13 @@ class LocalVolumeDeletionsTest {
         volumes.lookAfterVolumes();
         assertIsDeleted();
     }
+
+    @Test
+    void theGroupOfAVolumeIsThePodsWhileItIsMounted() {
+        cluster.edit(VOLUME, tree -> tree.withObject("/metadata/annotations").put("pv.beta.kubernetes.io/gid", "1234"));
+        mount();
+        assertThat(volumes.groups("web")).containsExactly(1234L);
+        unmount();
+        assertThat(volumes.groups("web")).isEmpty();
+    }
 }

@@ -89,8 +89,8 @@ final class ContainerSteps {
             ObservedPodState observed,
             Map<String, Path> mounted,
             PodEvents events) {
-        ContainerPlan plan = new ContainerPlan(pod, node, objects, cgroups.oomVictims());
-        List<String> addresses =
+        ContainerPlan plan = new ContainerPlan(withGroupsOfVolumes(pod), node, objects, cgroups.oomVictims());
+ List<String> addresses =
                 observed.readySandbox().map(ObservedPodState.Sandbox::addresses).orElse(List.of());
         List<String> shown = addresses.isEmpty() ? node.addresses() : addresses;
         String target = observed.latest(plan.targetOf(container))
@@ -130,6 +130,13 @@ final class ContainerSteps {
                             : "CreateContainerError";
                     return failed(reason, Failures.text(failure), place, events);
                 });
+    }
+
+    private Pod withGroupsOfVolumes(Pod pod) {
+        List<Long> groups = volumes.groups(pod.getMetadata().getUid());
+        return groups.isEmpty()
+                ? pod
+                : pod.edit().editSpec().editOrNewSecurityContext().addAllToSupplementalGroups(groups).endSecurityContext().endSpec().build();
     }
 
     private CompletionStage<ContainerConfig> mountParts(

@@ -30,6 +30,11 @@ public interface VolumeManager {
      */
     CompletionStage<List<Path>> mountParts(List<VolumePart> parts);
 
+    /** The further groups that the mounted volumes of a pod give its containers. */
+    default List<Long> groups(String podUid) {
+        return List.of();
+    }
+
     /** Unmounts and removes all volumes of the pod, also those left by a crashed predecessor. */
     CompletionStage<Void> unmount(String podUid);
 

@@ -1,5 +1,6 @@
 package dev.troupe.storage.plan;
 
+import dev.troupe.api.OldAnnotations;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.object.ObjectHeader;
@@ -69,7 +70,7 @@ final class ClaimedVolume {
         checkUse(PersistentVolumeSource.isBlock(volume));
         boolean onePod = Json.texts(volume.at("/spec/accessModes")).contains(ONE_POD);
         return new VolumeSpec.Claimed(
-                PersistentVolumeSource.of(name, volume, isReadOnly), volumeName, onePod, isReadOnly);
+                PersistentVolumeSource.of(name, volume, isReadOnly), volumeName, onePod, isReadOnly, OldAnnotations.group(volume));
     }
 
     private ContentFailure refusal(String claimName, String why) {

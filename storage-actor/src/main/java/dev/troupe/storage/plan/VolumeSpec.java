@@ -42,8 +42,9 @@ public sealed interface VolumeSpec {
      * @param volume its name
      * @param isForOnePod whether only one pod may use it at a time
      * @param isReadOnly whether the pod only reads it
+     * @param group a further group of the pod's containers; null for none
      */
-    record Claimed(VolumeSpec source, String volume, boolean isForOnePod, boolean isReadOnly) implements VolumeSpec {
+    record Claimed(VolumeSpec source, String volume, boolean isForOnePod, boolean isReadOnly, @Nullable Long group) implements VolumeSpec {
         @Override
         public String name() {
             return source.name();
