@@ -1,16 +1,16 @@
 package dev.troupe.storage;
 
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import dev.troupe.api.Failures;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ final class MountedVolumes {
 
     private final Map<String, Set<Long>> groups = new ConcurrentHashMap<>();
 
- private record Key(String podUid, String volume) {}
+    private record Key(String podUid, String volume) {}
 
     private record Place(Path path, boolean isMount) {}
 

@@ -163,17 +163,7 @@ public final class NodeVolumes implements VolumeManager {
 
     private Path mount(VolumeSpec volume, Pod pod, Path folder, @Nullable Long group) throws IOException {
         return switch (volume) {
-            case VolumeSpec.EmptyFolder empty -> {
-                Path path = folder.resolve("kubernetes.io~empty-dir").resolve(empty.name());
-                if (!Files.isDirectory(path) || (empty.inMemory() && isNoMount(path))) {
-                    create(path, empty.inMemory(), empty.sizeBytes(), Mounts.Purpose.SCRATCH);
-                    VolumeOwnership.setMode(path, empty.inMemory() ? EVERYBODY | STICKY : EVERYBODY);
-                    if (group != null) {
-                        VolumeOwnership.giveToGroup(path, group, false);
-                    }
-                }
-                yield path;
-            }
+            case VolumeSpec.EmptyFolder empty -> emptyDir(empty, folder, group);
             case VolumeSpec.HostPlace asked -> {
                 Path path = csi.paths().real(asked.path().toString());
                 yield hostPath(new VolumeSpec.HostPlace(asked.name(), path, asked.type()));
@@ -186,7 +176,7 @@ public final class NodeVolumes implements VolumeManager {
             case VolumeSpec.LocalVolume volumeOfNode -> local.open(volumeOfNode);
             case VolumeSpec.Claimed claimed -> {
                 users.add(claimed, pod.getMetadata().getUid());
- mounted.addGroup(pod.getMetadata().getUid(), claimed.group());
+                mounted.addGroup(pod.getMetadata().getUid(), claimed.group());
                 Path path = mount(claimed.source(), pod, folder, group);
                 users.offerToGroup(claimed, path, pod);
                 yield path;
@@ -221,6 +211,18 @@ public final class NodeVolumes implements VolumeManager {
                 yield path;
             }
         };
+    }
+
+    private Path emptyDir(VolumeSpec.EmptyFolder empty, Path folder, @Nullable Long group) throws IOException {
+        Path path = folder.resolve("kubernetes.io~empty-dir").resolve(empty.name());
+        if (!Files.isDirectory(path) || (empty.inMemory() && isNoMount(path))) {
+            create(path, empty.inMemory(), empty.sizeBytes(), Mounts.Purpose.SCRATCH);
+            VolumeOwnership.setMode(path, empty.inMemory() ? EVERYBODY | STICKY : EVERYBODY);
+            if (group != null) {
+                VolumeOwnership.giveToGroup(path, group, false);
+            }
+        }
+        return path;
     }
 
     private static Path hostPath(VolumeSpec.HostPlace place) throws IOException {

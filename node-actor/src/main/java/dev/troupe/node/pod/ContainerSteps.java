@@ -90,7 +90,7 @@ final class ContainerSteps {
             Map<String, Path> mounted,
             PodEvents events) {
         ContainerPlan plan = new ContainerPlan(withGroupsOfVolumes(pod), node, objects, cgroups.oomVictims());
- List<String> addresses =
+        List<String> addresses =
                 observed.readySandbox().map(ObservedPodState.Sandbox::addresses).orElse(List.of());
         List<String> shown = addresses.isEmpty() ? node.addresses() : addresses;
         String target = observed.latest(plan.targetOf(container))
@@ -136,7 +136,13 @@ final class ContainerSteps {
         List<Long> groups = volumes.groups(pod.getMetadata().getUid());
         return groups.isEmpty()
                 ? pod
-                : pod.edit().editSpec().editOrNewSecurityContext().addAllToSupplementalGroups(groups).endSecurityContext().endSpec().build();
+                : pod.edit()
+                        .editSpec()
+                        .editOrNewSecurityContext()
+                        .addAllToSupplementalGroups(groups)
+                        .endSecurityContext()
+                        .endSpec()
+                        .build();
     }
 
     private CompletionStage<ContainerConfig> mountParts(

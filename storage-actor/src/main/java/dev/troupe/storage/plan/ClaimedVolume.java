@@ -1,8 +1,8 @@
 package dev.troupe.storage.plan;
 
-import dev.troupe.api.OldAnnotations;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.OldAnnotations;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.volume.PodClaims;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -70,7 +70,11 @@ final class ClaimedVolume {
         checkUse(PersistentVolumeSource.isBlock(volume));
         boolean onePod = Json.texts(volume.at("/spec/accessModes")).contains(ONE_POD);
         return new VolumeSpec.Claimed(
-                PersistentVolumeSource.of(name, volume, isReadOnly), volumeName, onePod, isReadOnly, OldAnnotations.group(volume));
+                PersistentVolumeSource.of(name, volume, isReadOnly),
+                volumeName,
+                onePod,
+                isReadOnly,
+                OldAnnotations.group(volume));
     }
 
     private ContentFailure refusal(String claimName, String why) {

@@ -44,7 +44,12 @@ public sealed interface VolumeSpec {
      * @param isReadOnly whether the pod only reads it
      * @param group a further group of the pod's containers; null for none
      */
-    record Claimed(VolumeSpec source, String volume, boolean isForOnePod, boolean isReadOnly, @Nullable Long group) implements VolumeSpec {
+    record Claimed(
+            VolumeSpec source,
+            String volume,
+            boolean isForOnePod,
+            boolean isReadOnly,
+            @Nullable Long group) implements VolumeSpec {
         @Override
         public String name() {
             return source.name();
