@@ -1,5 +1,7 @@
 package dev.troupe.service;
 
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.service.plan.Place;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
@@ -47,6 +49,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
 
     private Set<String> underWay = Set.of();
     private Set<PeerMachine> unreachable = Set.of();
+    private Place place;
     private boolean complete;
     private boolean busy;
     private boolean again;
@@ -105,7 +108,12 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         this.told = told;
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, machines -> self.tell(new Unreachable(machines)));
-        follow(parts.feed(), List.of(Resources.SERVICES, Resources.ENDPOINT_SLICES), Changed::new, new Complete());
+        place = new Place(parts.node(), "");
+        List<FeedFilter> watched = List.of(
+                FeedFilter.of(Resources.SERVICES),
+                FeedFilter.of(Resources.ENDPOINT_SLICES),
+                FeedFilter.of(Resources.NODES).named(parts.node()));
+        followWith(parts.feed(), watched, Changed::new, new Complete());
     }
 
     @Override
@@ -156,7 +164,14 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private void changed(Change change) {
         ResourceKey key = change.object().key();
         boolean deleted = change.type() == Change.Type.DELETED;
-        if (key.resource().equals(Resources.SERVICES)) {
+        if (key.resource().equals(Resources.NODES)) {
+            Place now = Place.of(change.object());
+            if (now.equals(place)) {
+                return;
+            }
+            place = now;
+            marked.addAll(slices.keySet());
+        } else if (key.resource().equals(Resources.SERVICES)) {
             String service = key.namespace() + "/" + key.name();
             if (deleted) {
                 services.remove(service);
@@ -203,6 +218,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                     new Seen(
                             services.get(service),
                             List.copyOf(slices.getOrDefault(service, Map.of()).values()),
+                            place,
                             unreachable));
         }
         underWay = Set.copyOf(marked);
@@ -222,7 +238,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      *
      * @param service null if it was deleted
      */
-    private record Seen(@Nullable JsonNode service, List<JsonNode> slices, Set<PeerMachine> unreachable) {}
+    private record Seen(@Nullable JsonNode service, List<JsonNode> slices, Place place, Set<PeerMachine> unreachable) {}
 
     private void rotate(Map<String, Seen> seen) {
         seen.forEach((name, now) -> {
@@ -265,7 +281,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private List<ServicePort> ports(String name, Seen now) {
         JsonNode service = now.service();
         parts.dns().update(name, service, now.slices());
-        return service == null ? List.of() : ServicePort.of(service, now.slices(), parts.node(), now.unreachable());
+        return service == null ? List.of() : ServicePort.of(service, now.slices(), now.place(), now.unreachable());
     }
 
     private boolean tellHealth(String name, Seen now, List<ServicePort> ports) {

@@ -118,6 +118,22 @@ class ServiceProxyTest {
     }
 
     @Test
+    void aNodeThatGetsAZoneKeepsToTheEndpointsForIt() {
+        create("web", "{\"clusterIP\": \"10.96.0.7\", \"ports\": [{\"port\": 80, \"protocol\": \"TCP\"}]}");
+        cluster.edit(new ResourceKey(Resources.ENDPOINT_SLICES, "default", "web"), slice -> slice.set("endpoints", Json.read("""
+            [{"addresses": ["10.244.2.7"], "hints": {"forZones": [{"name": "east"}]}},
+             {"addresses": ["10.244.3.7"], "hints": {"forZones": [{"name": "west"}]}}]""")));
+        await().atMost(TIMEOUT).until(() -> applied("10.244.3.7"));
+
+        cluster.create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Node",
+             "metadata": {"name": "here", "labels": {"topology.kubernetes.io/zone": "east"}}}"""));
+
+        await().atMost(TIMEOUT)
+                .until(() -> applied("delete element ip troupe service_backends_tcp { 10.96.0.7 . 80 . 1 }"));
+    }
+
+    @Test
     void endpointsOnAnUnreachableMachineLeaveAndReturn() {
         create("web", "{\"clusterIP\": \"10.96.0.7\", \"ports\": [{\"port\": 80, \"protocol\": \"TCP\"}]}");
         cluster.edit(

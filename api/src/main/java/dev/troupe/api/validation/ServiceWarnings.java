@@ -44,9 +44,6 @@ final class ServiceWarnings {
         if (Fields.text(spec, "trafficDistribution").equals("PreferClose")) {
             warnings.add("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"");
         }
-        if (!Fields.text(spec, "trafficDistribution").isEmpty()) {
-            warnings.add("spec.trafficDistribution: this cluster leads traffic to all endpoints alike");
-        }
     }
 
     private static void headless(JsonNode spec, boolean external, List<String> warnings) {

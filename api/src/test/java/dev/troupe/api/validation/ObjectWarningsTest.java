@@ -75,7 +75,7 @@ class ObjectWarningsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
             services | {metadata: {name: a}, spec: {externalIPs: [10.0.0.1]}} | spec.externalIPs is deprecated and may no longer be implemented in some clusters
             services | {metadata: {name: a}, spec: {clusterIP: None, sessionAffinity: ClientIP}} | spec.SessionAffinity is ignored for headless services
-            services | {metadata: {name: a}, spec: {trafficDistribution: PreferSameZone}} | spec.trafficDistribution: this cluster leads traffic to all endpoints alike
+            services | {metadata: {name: a}, spec: {trafficDistribution: PreferClose}} | spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"
             ingresses.networking.k8s.io | {metadata: {name: a}, spec: {ingressClassName: troupe, defaultBackend: {resource: {kind: A, name: a}}}} | spec: the class troupe leads to Services only, not to other resources
             networkpolicies.networking.k8s.io | {metadata: {name: a}, spec: {ingress: [{from: [{ipBlock: {cidr: 10.0.0.1/8}}]}]}} | spec.ingress[0].from[0].ipBlock.cidr: CIDR value "10.0.0.1/8" is ambiguous in this context (should be "10.0.0.0/8" or "10.0.0.1/32"?)
             services | {metadata: {name: a}, spec: {externalName: x}} | spec.externalName is ignored when spec.type is not "ExternalName"

@@ -1,5 +1,6 @@
 package dev.troupe.service.endpoints;
 
+import dev.troupe.service.plan.Place;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
@@ -85,6 +86,10 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
                 if (object.header().labels().containsKey(CONTROL_LABEL)) {
                     queue.accept(API);
                 }
+                StoredObject before = change.previous();
+                if (before != null && !Place.of(before).equals(Place.of(object))) {
+                    selectors.keySet().forEach(queue);
+                }
             }
             case Resources.ENDPOINTS ->
                 queue.accept(new ResourceKey(
@@ -169,9 +174,17 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
                     parts.feed().list(pods).objects().stream()
                             .map(StoredObject::tree)
                             .toList());
+            TopologyHints.add(service.tree(), plan.slices(), this::zoneOf);
         }
         return write(endpointsKey(key), plan.endpoints())
                 .thenCombine(writeSlices(key, plan.slices()), ReconcileResult::and);
+    }
+
+    private String zoneOf(String node) {
+        return parts.feed()
+                .find(ResourceKey.clusterScoped(Resources.NODES, node))
+                .map(found -> Place.of(found).zone())
+                .orElse("");
     }
 
     /** The Service was deleted. Slices that mirror a user's Endpoints belong to these, and stay with them. */

@@ -42,11 +42,12 @@ public record ServicePort(
      * @param port at that address
      * @param local whether it is on this node
      * @param ready false if it only serves while it terminates
+     * @param preferred whether its hints ask this node to use it, and not the others
      */
-    public record Backend(IpAddress address, int port, boolean local, boolean ready) implements Comparable<Backend> {
+    public record Backend(IpAddress address, int port, boolean local, boolean ready, boolean preferred) implements Comparable<Backend> {
         /** A ready one. */
         public Backend(IpAddress address, int port, boolean local) {
-            this(address, port, local, true);
+            this(address, port, local, true, false);
         }
 
         public Backend {
@@ -117,18 +118,18 @@ public record ServicePort(
      * @throws IllegalArgumentException if no rule can express the Service
      * @param service the Service object
      * @param slices its EndpointSlices
-     * @param node the node's name
+     * @param place where the node is
      * @param unreachable machines whose endpoints are left out, unless a port has no others
      */
     public static List<ServicePort> of(
-            JsonNode service, Collection<? extends JsonNode> slices, String node, Set<PeerMachine> unreachable) {
+            JsonNode service, Collection<? extends JsonNode> slices, Place place, Set<PeerMachine> unreachable) {
         List<ServicePort> ports = new ArrayList<>();
         if (ServiceSpecs.isBalanced(service) && !ServiceSpecs.clusterIp(service).isEmpty()) {
             for (JsonNode port : service.at("/spec/ports")) {
                 ports.add(of(
                         service,
                         port,
-                        ReachableEndpoints.choose(slices, unreachable, some -> backends(port, some, node))));
+                        ReachableEndpoints.choose(slices, unreachable, some -> backends(port, some, place))));
             }
         }
         return ports;
@@ -175,7 +176,12 @@ public record ServicePort(
     }
 
     /** The ready ones, and those that still serve while they terminate. */
-    private static List<Backend> backends(JsonNode port, Collection<? extends JsonNode> slices, String node) {
+    private static List<Backend> backends(JsonNode port, Collection<? extends JsonNode> slices, Place place) {
+        Set<JsonNode> preferred = Set.copyOf(place.preferred(slices.stream()
+                .filter(slice -> ServiceSpecs.isBalancedSlice(slice) && target(port, slice) != 0)
+                .flatMap(slice -> slice.path("endpoints").valueStream())
+                .filter(endpoint -> endpoint.at("/conditions/ready").asBoolean(true))
+                .toList()));
         TreeSet<Backend> ready = new TreeSet<>();
         TreeSet<Backend> ending = new TreeSet<>();
         for (JsonNode slice : slices) {
@@ -189,13 +195,13 @@ public record ServicePort(
                 if (address.isEmpty()) {
                     continue;
                 }
-                boolean local = Json.text(endpoint, "nodeName").equals(node);
+                boolean local = Json.text(endpoint, "nodeName").equals(place.node());
                 JsonNode conditions = endpoint.path("conditions");
                 if (conditions.path("ready").asBoolean(true)) {
-                    ready.add(new Backend(address.get(), target, local, true));
+                    ready.add(new Backend(address.get(), target, local, true, !preferred.isEmpty() && preferred.contains(endpoint)));
                 } else if (conditions.path("serving").asBoolean()
                         && conditions.path("terminating").asBoolean()) {
-                    ending.add(new Backend(address.get(), target, local, false));
+                    ending.add(new Backend(address.get(), target, local, false, false));
                 }
             }
         }
@@ -224,11 +230,15 @@ public record ServicePort(
                 .count();
     }
 
-    /** The backends that a client may reach: the ready ones; if there are none, those that terminate. */
+    /** The backends that a client may reach: the preferred ones, else the ready ones, else those that terminate. */
     List<Backend> backends(boolean localOnly) {
         List<Backend> allowed =
                 localOnly ? backends.stream().filter(Backend::local).toList() : backends;
         List<Backend> ready = allowed.stream().filter(Backend::ready).toList();
+        List<Backend> preferred = ready.stream().filter(Backend::preferred).toList();
+        if (!localOnly && !preferred.isEmpty()) {
+            return preferred;
+        }
         return ready.isEmpty() ? allowed : ready;
     }
 }

@@ -65,6 +65,38 @@ final class EndpointsControllerTest {
     }
 
     @Test
+    void hintsFollowTheServiceAndTheZoneOfTheNode() {
+        create("{\"apiVersion\": \"v1\", \"kind\": \"Node\", \"metadata\": {\"name\": \"one\"}}");
+        create("""
+                {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "shop", "name": "web"},
+                 "spec": {"selector": {"a": "b"}, "trafficDistribution": "PreferSameNode", "ports": [{"port": 80}]}}""");
+        create("""
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "p", "labels": {"a": "b"}},
+                 "spec": {"nodeName": "one"},
+                 "status": {"podIP": "10.17.1.2", "conditions": [{"type": "Ready", "status": "True"}]}}""");
+        keep();
+        awaitHints("{\"forNodes\":[{\"name\":\"one\"}]}");
+
+        cluster.edit(
+                ResourceKey.clusterScoped("nodes", "one"),
+                node -> node.withObject("/metadata/labels").put("topology.kubernetes.io/zone", "east"));
+        awaitHints("{\"forZones\":[{\"name\":\"east\"}],\"forNodes\":[{\"name\":\"one\"}]}");
+
+        cluster.edit(
+                new ResourceKey("services", "shop", "web"),
+                service -> service.withObject("/spec").remove("trafficDistribution"));
+        awaitHints("");
+        assertThat(slices().getFirst().tree().at("/endpoints/0/zone").asText()).isEqualTo("east");
+    }
+
+    private void awaitHints(String hints) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(slices())
+                        .map(slice -> slice.tree().at("/endpoints/0/hints").toString())
+                        .containsExactly(hints));
+    }
+
+    @Test
     void aControlNodeThatShutsDownServesTheApiUntilAnotherIsReady() {
         String node = """
                 {"apiVersion": "v1", "kind": "Node",

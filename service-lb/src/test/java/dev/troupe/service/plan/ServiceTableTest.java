@@ -1,5 +1,9 @@
 package dev.troupe.service.plan;
 
+import java.util.ArrayList;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,6 +39,7 @@ class ServiceTableTest {
         return "{\"addresses\":[\"%s\"],\"nodeName\":\"%s\",\"conditions\":{%s}}".formatted(address, node, conditions);
     }
 
+    private static final Place HERE = new Place("node-1", "east");
     private static final String READY = "\"ready\":true,\"serving\":true,\"terminating\":false";
     private static final String ENDING = "\"ready\":false,\"serving\":true,\"terminating\":true";
     private static final String BROKEN = "\"ready\":false,\"serving\":false,\"terminating\":false";
@@ -44,7 +49,7 @@ class ServiceTableTest {
     }
 
     private static ServiceTable table(JsonNode service, JsonNode... slices) {
-        return ServiceTable.of(ServicePort.of(service, List.of(slices), "node-1", Set.of()));
+        return ServiceTable.of(ServicePort.of(service, List.of(slices), HERE, Set.of()));
     }
 
     private static String chain(Map<String, String> elements, String key) {
@@ -63,7 +68,7 @@ class ServiceTableTest {
     }
 
     private static List<String> backends(JsonNode slice, PeerMachine... unreachable) {
-        return ServicePort.of(service("web", ""), List.of(slice), "node-1", Set.of(unreachable))
+        return ServicePort.of(service("web", ""), List.of(slice), HERE, Set.of(unreachable))
                 .getFirst()
                 .backends()
                 .stream()
@@ -94,6 +99,35 @@ class ServiceTableTest {
         assertThat(table.chains()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            node-1/east node-2/east node-3/west | 1
+            node-4/east node-2/east node-3/west | 1 2
+            /east /west /west                   | 1
+            node-2/west node-3/north            | 1 2
+            node-1/east /east /west             | 1 2
+            node-1/east /                       | 1 2
+            """)
+    void hintsForThisNodeOrItsZoneNarrowTheBackends(String hints, String expected) {
+        List<String> endpoints = new ArrayList<>();
+        for (String hint : hints.split(" +", -1)) {
+            String[] names = hint.split("/", -1);
+            JsonNode endpoint = Json.read(endpoint("10.17.0." + (endpoints.size() + 1), "any", READY));
+            if (!names[0].isEmpty()) {
+                endpoint.withObject("/hints").putArray("forNodes").addObject().put("name", names[0]);
+            }
+            if (!names[1].isEmpty()) {
+                endpoint.withObject("/hints").putArray("forZones").addObject().put("name", names[1]);
+            }
+            endpoints.add(endpoint.toString());
+        }
+        endpoints.add(endpoint("10.17.0.9", "any", BROKEN));
+        assertThat(table("", endpoints.toArray(String[]::new)).backends().values())
+                .containsExactlyElementsOf(Stream.of(expected.split(" ", -1))
+                        .map(number -> "10.17.0." + number + " . 8080")
+                        .toList());
+    }
+
     @Test
     void whoEndsServesUntilOthersAreReady() {
         assertThat(table("", endpoint("10.17.1.8", "node-1", ENDING)).backends())
@@ -105,7 +139,7 @@ class ServiceTableTest {
         JsonNode slice =
                 slice("web", endpoint("10.17.1.8", "node-1", ENDING) + "," + endpoint("10.17.2.3", "node-2", READY));
         List<ServicePort> ports = ServicePort.of(
-                service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), "node-1", Set.of());
+                service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), HERE, Set.of());
         assertThat(ServicePort.localBackends(ports)).isZero();
         assertThat(ServiceTable.of(ports).nodeBackends()).containsEntry("tcp . 30080 . 0", "10.17.1.8 . 8080");
         assertThat(ServiceTable.of(ports).backends().values()).containsExactly("10.17.2.3 . 8080");
@@ -123,7 +157,7 @@ class ServiceTableTest {
         JsonNode service = service("web", "");
         service.withObject("/metadata/annotations")
                 .put("service.beta.kubernetes.io/load-balancer-source-ranges", "10.1.0.0/16, 10.2.0.0/16");
-        assertThat(ServicePort.of(service, List.of(), "node-1", Set.of())
+        assertThat(ServicePort.of(service, List.of(), HERE, Set.of())
                         .getFirst()
                         .outside()
                         .sources())

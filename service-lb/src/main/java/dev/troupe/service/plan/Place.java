@@ -1,0 +1,42 @@
+package dev.troupe.service.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.protocol.object.StoredObject;
+import java.util.List;
+/**
+ * Where a node is, and so which endpoints it prefers.
+ *
+ * @param node its name
+ * @param zone empty if it has none
+ */
+public record Place(String node, String zone) {
+    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+
+    /** The place of a Node object. */
+    public static Place of(StoredObject node) {
+        return new Place(node.key().name(), node.header().labels().getOrDefault(ZONE_LABEL, ""));
+    }
+
+    /**
+     * Those endpoints whose hints name this node, or else its zone. Hints of a kind count only if all endpoints have
+     * them, because a controller may be in the middle of adding or removing them.
+     *
+     * @param ready the ready endpoints of a port, from all slices
+     * @return empty if none is preferred
+     */
+    List<JsonNode> preferred(List<JsonNode> ready) {
+        List<JsonNode> forNode = hinted(ready, "forNodes", node);
+        return forNode.isEmpty() ? hinted(ready, "forZones", zone) : forNode;
+    }
+
+    private static List<JsonNode> hinted(List<JsonNode> endpoints, String kind, String name) {
+        if (endpoints.stream()
+                .anyMatch(endpoint -> endpoint.path("hints").path(kind).isEmpty())) {
+            return List.of();
+        }
+        return endpoints.stream()
+                .filter(endpoint ->
+                        endpoint.path("hints").path(kind).findValuesAsText("name").contains(name))
+                .toList();
+    }
+}
