@@ -115,6 +115,11 @@ public final class UpgradePlan {
                             ? "troupe node stop NAME, then troupe node start NAME"
                             : "Install the new version and run systemctl restart troupe")
                     + ", one node after the other: " + names + ". Wait until each is Ready");
+            if (facts.isLocal() && order.size() > 1) {
+                lines.add(
+                        "  An embedded database that the nodes share keeps its version of PostgreSQL until troupe down"
+                                + " and troupe up, which end all pods.");
+            }
         } else if (facts.isLocal()) {
             lines.add("  2. troupe down");
             lines.add("  3. troupe up, which starts " + names);

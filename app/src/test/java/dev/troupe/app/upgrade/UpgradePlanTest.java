@@ -89,6 +89,14 @@ class UpgradePlanTest {
     }
 
     @Test
+    void theSharedDatabaseOfALocalClusterIsNotRestarted() {
+        Node first = new Node("node-1", true, "0.1.0", false);
+        assertThat(plan(true, List.of(first, new Node("node-2", true, "0.1.0", false)), CURRENT))
+                .contains("keeps its version of PostgreSQL until troupe down and troupe up");
+        assertThat(plan(true, List.of(first), CURRENT)).doesNotContain("PostgreSQL");
+    }
+
+    @Test
     void anOlderVersionGoesBackUntilTheUpgradeIsFinished() {
         List<Node> nodes = List.of(new Node("node-1", true, "0.3.0", true));
         assertThat(plan(true, nodes, new SchemaState(7, 6, 6, 5, List.of())))

@@ -32,6 +32,10 @@ final class ContainerdConfig {
         [ttrpc]
           address = %s
 
+        # containerd 2 would replace /var/run/nri/nri.sock, which may belong to another containerd.
+        [plugins."io.containerd.nri.v1.nri"]
+          disable = true
+
         [plugins."io.containerd.grpc.v1.cri"]
           sandbox_image = %s
           restrict_oom_score_adj = %b
@@ -45,7 +49,9 @@ final class ContainerdConfig {
           tolerate_missing_hugetlb_controller = true
 
           [plugins."io.containerd.grpc.v1.cri".cni]
+            # containerd before 2.1 reads the first, later ones the second.
             bin_dir = %s
+            bin_dirs = [%s]
             conf_dir = %s
 
           [plugins."io.containerd.grpc.v1.cri".registry]
@@ -76,6 +82,7 @@ final class ContainerdConfig {
                 quoted(settings.socket() + ".ttrpc"),
                 quoted(settings.pauseImage()),
                 settings.restrictOomScoreAdj(),
+                quoted(settings.cniPlugins()),
                 quoted(settings.cniPlugins()),
                 quoted(settings.cniConfig()),
                 quoted(settings.registries()),

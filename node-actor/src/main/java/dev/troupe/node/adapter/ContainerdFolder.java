@@ -35,11 +35,14 @@ final class ContainerdFolder {
         this.settings = settings;
     }
 
-    /** Writes the configuration for containers made by {@code runtime}. Returns whether it has changed. */
+    /** Writes the configuration for containers made by {@code runtime}. Returns whether it, or containerd itself, has changed. */
     boolean prepare(OciRuntime runtime) throws IOException {
         Files.createDirectories(settings.cniConfig());
         forgetStateOfAnotherBoot();
         boolean changed = writeScript(runtime);
+        Path program = settings.containerd();
+        String build = program + " " + Files.size(program) + " " + Files.getLastModifiedTime(program);
+        changed |= write(settings.directory().resolve("program"), build, DurableFiles.Access.READABLE);
         return write(settings.configFile(), ContainerdConfig.toml(settings, runtime), DurableFiles.Access.READABLE)
                 || changed;
     }

@@ -1,6 +1,7 @@
 package dev.troupe.node.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.file.ProcessLog;
 import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
@@ -12,12 +13,13 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +35,12 @@ public final class ContainerdProcess implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
     private static final BackOff RESTART = new BackOff(Duration.ofMillis(200), Duration.ofSeconds(30));
-    private static final long LOG_LIMIT_BYTES = 16L * 1024 * 1024;
+    private static final int LOG_LIMIT_BYTES = 16 * 1024 * 1024;
+    private static final Duration LOG_CHECKS = Duration.ofSeconds(10);
 
     private final ContainerdSettings settings;
     private final List<String> launcher;
+    private final ProcessLog log;
     private volatile boolean supervised;
     private volatile String ociRuntime = "";
     private volatile Optional<ProcessHandle> process = Optional.empty();
@@ -62,10 +66,12 @@ public final class ContainerdProcess implements AutoCloseable {
     ContainerdProcess(ContainerdSettings settings, List<String> launcher) {
         this.settings = settings;
         this.launcher = List.copyOf(launcher);
+        this.log =
+                new ProcessLog(settings.logFile(), settings.directory().resolve("containerd.log.1"), LOG_LIMIT_BYTES);
     }
 
     /**
-     * Adopts the containerd that already runs in this folder with this configuration, or starts one, and returns when
+     * Adopts the containerd that already runs in this folder with this program and configuration, or starts one, and returns when
      * it answers. After that, containerd is restarted whenever it ends.
      */
     public synchronized void start() throws IOException {
@@ -77,7 +83,7 @@ public final class ContainerdProcess implements AutoCloseable {
         Optional<ProcessHandle> running = folder.running();
         if (running.isPresent() && (changed || hasOtherProxies(running.get()))) {
             LOG.info(
-                    "containerd's configuration or environment has changed, restarting it; its containers keep running");
+                    "containerd's program, configuration or environment has changed; restarting it, containers stay");
             end(running.get());
             running = Optional.empty();
         }
@@ -86,6 +92,15 @@ public final class ContainerdProcess implements AutoCloseable {
         awaitAnswer();
         supervised = true;
         watch(process.get());
+        rotateLog();
+    }
+
+    private void rotateLog() {
+        if (supervised) {
+            log.rotate();
+            CompletableFuture.delayedExecutor(LOG_CHECKS.toSeconds(), TimeUnit.SECONDS, Thread::startVirtualThread)
+                    .execute(this::rotateLog);
+        }
     }
 
     private static boolean hasOtherProxies(ProcessHandle running) {
@@ -146,10 +161,7 @@ public final class ContainerdProcess implements AutoCloseable {
     }
 
     private ProcessHandle launch() throws IOException {
-        Path log = settings.logFile();
-        if (Files.exists(log) && Files.size(log) > LOG_LIMIT_BYTES) {
-            Files.move(log, log.resolveSibling("containerd.log.1"), StandardCopyOption.REPLACE_EXISTING);
-        }
+        log.rotate();
         // setsid replaces itself with containerd, so that the child's process id is containerd's.
         List<String> command =
                 new ArrayList<>(List.of(HostPrograms.find("setsid").toString()));
@@ -161,7 +173,7 @@ public final class ContainerdProcess implements AutoCloseable {
         ProcessBuilder builder = Programs.fetching(command)
                 .redirectErrorStream(true)
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
         ProcessHandle started = builder.start().toHandle();
         Files.writeString(settings.pidFile(), Long.toString(started.pid()));
         LOG.info("containerd started as process {} in {}", started.pid(), settings.directory());

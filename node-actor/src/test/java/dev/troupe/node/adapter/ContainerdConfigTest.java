@@ -29,6 +29,13 @@ class ContainerdConfigTest {
     }
 
     @Test
+    void suitsNewerVersionsToo() {
+        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN))
+                .contains("[plugins.\"io.containerd.nri.v1.nri\"]\n  disable = true\n")
+                .contains("bin_dir = \"/usr/lib/cni\"\n", "bin_dirs = [\"/usr/lib/cni\"]\n");
+    }
+
+    @Test
     void keepsTheOldLinuxRuntimePluginWithoutWhichCriDoesNotLoad() {
         assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN)).doesNotContain("io.containerd.runtime.v1.linux");
     }

@@ -56,6 +56,38 @@ class ITContainerdProcess {
     }
 
     @Test
+    void anUpdatedProgramTakesOverTheContainers() throws Exception {
+        try (RealContainerd containerd = new RealContainerd("update", "");
+                ContainerRuntime runtime = containerd.connect()) {
+            String id = startSleeper(containerd, runtime);
+            ContainerStatus before = await(runtime.containerStatus(id));
+            long first = containerd.process.pid().orElseThrow();
+            containerd.process.close();
+            ContainerdSettings old = containerd.settings;
+            ContainerdSettings updated = new ContainerdSettings(
+                    old.directory(),
+                    Files.copy(old.containerd(), old.directory().resolve("containerd")),
+                    old.ctr(),
+                    old.cniPlugins(),
+                    old.cniConfig(),
+                    old.registries(),
+                    old.ociRuntimes(),
+                    old.pauseImage(),
+                    old.restrictOomScoreAdj());
+
+            try (ContainerdProcess next =
+                    new ContainerdProcess(updated, List.of("nsenter", "--net=" + containerd.networkNamespace()))) {
+                next.start();
+
+                assertThat(next.pid().orElseThrow()).isNotEqualTo(first);
+                await().ignoreExceptions()
+                        .untilAsserted(() ->
+                                assertThat(await(runtime.containerStatus(id))).isEqualTo(before));
+            }
+        }
+    }
+
+    @Test
     void stoppingWithContainersKeepsImagesAndWipesTheRest() throws Exception {
         try (RealContainerd containerd = new RealContainerd("stop", "");
                 ContainerRuntime runtime = containerd.connect()) {

@@ -46,6 +46,17 @@ public final class DataDirectory {
                         e);
             }
         }
+        requireOwnVersion(data(settings.directory()));
+    }
+
+    private static void requireOwnVersion(Path data) throws IOException {
+        String version = Files.readString(data.resolve("PG_VERSION")).strip();
+        if (version.matches("\\d+") && !version.equals(PostgresBinaries.MAJOR_VERSION)) {
+            throw new IOException("the embedded database in " + data + " is of PostgreSQL " + version
+                    + ", and this Troupe contains PostgreSQL " + PostgresBinaries.MAJOR_VERSION
+                    + ". Nothing was changed. Run the Troupe that wrote it and make a backup with troupe backup;"
+                    + " then stop the database, move the folder away, and run troupe restore with this Troupe");
+        }
     }
 
     static Path data(Path directory) {

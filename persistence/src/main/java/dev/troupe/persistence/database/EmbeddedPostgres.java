@@ -2,6 +2,7 @@ package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.file.ProcessLog;
 import dev.troupe.protocol.process.ElasticDeadline;
 import dev.troupe.protocol.process.ProcessExit;
 import dev.troupe.protocol.process.Programs;
@@ -9,9 +10,9 @@ import dev.troupe.protocol.time.BackOff;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class EmbeddedPostgres implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgres.class);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
-    private static final long MAX_LOG_BYTES = 4 << 20;
+    private static final int MAX_LOG_BYTES = 4 << 20;
     private static final long READY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long SUPERVISE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final BackOff RETRIES = new BackOff(Duration.ofMillis(100), Duration.ofSeconds(10));
@@ -40,6 +41,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private final Path home;
     private final Path data;
     private final String password;
+    private final ProcessLog log;
     private final Thread supervisor;
     private volatile boolean supervised = true;
     private volatile PostmasterFile server;
@@ -50,17 +52,24 @@ public final class EmbeddedPostgres implements AutoCloseable {
         this.user = new SystemUser(settings.systemUser());
         this.home = PostgresBinaries.unpack(settings.binaries());
         this.data = DataDirectory.data(settings.directory());
+        this.log = new ProcessLog(
+                settings.directory().resolve("server.log"),
+                settings.directory().resolve("server.log.old"),
+                MAX_LOG_BYTES);
         DataDirectory.prepare(settings, user, home);
         this.password = DataDirectory.password(settings.directory());
         if (exposure != null) {
             expose(exposure);
+        } else {
+            stopOtherVersion();
         }
         this.server = adoptOrStart();
         this.supervisor = Thread.ofPlatform().daemon().name("troupe-postgres").unstarted(this::supervise);
     }
 
     /**
-     * Starts the server, or adopts the one of a previous process. Returns when it accepts connections.
+     * Starts the server, or adopts the one of a previous process if it has this version. Returns when it accepts
+     * connections.
      *
      * @throws IOException if it cannot be started; the message contains the server's output
      */
@@ -170,6 +179,16 @@ public final class EmbeddedPostgres implements AutoCloseable {
         user.own(clients);
     }
 
+    /** Minor versions share their format of the data, and no client is connected while the node starts. */
+    private void stopOtherVersion() throws IOException {
+        Optional<String> other =
+                PostmasterFile.read(data).flatMap(PostmasterFile::programs).filter(name -> !home.endsWith(name));
+        if (other.isPresent()) {
+            LOG.info("the embedded database runs {}; restarting it with {}", other.get(), home.getFileName());
+            stopRunning(settings.directory());
+        }
+    }
+
     private PostmasterFile adoptOrStart() throws IOException {
         Optional<PostmasterFile> running = PostmasterFile.read(data);
         ElasticDeadline deadline = ElasticDeadline.after(
@@ -195,10 +214,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private Process launch() throws IOException {
         PostmasterFile.deleteIfOfAnotherProcess(data);
-        Path log = settings.directory().resolve("server.log");
-        if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
-            Files.move(log, log.resolveSibling("server.log.old"), StandardCopyOption.REPLACE_EXISTING);
-        }
+        log.rotate();
         List<String> server =
                 user.commandLine(PostgresOptions.commandLine(program("postgres"), data, port(), settings, exposure));
         if (exposure != null) {
@@ -208,7 +224,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 .directory(Path.of("/").toFile())
                 .redirectErrorStream(true)
                 .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
                 .start();
     }
 
@@ -234,6 +250,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         Duration pause = RETRIES.first();
         while (supervised) {
             LockSupport.parkNanos(SUPERVISE_NANOS);
+            log.rotate();
             synchronized (this) {
                 if (!supervised || !ProcessExit.hasEnded(server.process())) {
                     continue;
@@ -284,11 +301,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private String endOfLog() throws IOException {
-        Path log = settings.directory().resolve("server.log");
-        if (!Files.exists(log)) {
+        if (!Files.exists(log.file())) {
             return "no log";
         }
-        List<String> lines = Files.readAllLines(log);
+        // A rotation may have cut a character.
+        List<String> lines = new String(Files.readAllBytes(log.file()), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         return String.join("; ", lines.subList(Math.max(0, lines.size() - 5), lines.size()));
     }
 

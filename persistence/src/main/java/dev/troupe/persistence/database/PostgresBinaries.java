@@ -24,6 +24,10 @@ public final class PostgresBinaries {
     private static final String INSTEAD =
             "; specify the URL of your own PostgreSQL instead: --database jdbc:postgresql://HOST/NAME";
     private static final String VERSION = "18.7.0";
+
+    /** A server opens only data of its own major version. */
+    static final String MAJOR_VERSION = VERSION.substring(0, VERSION.indexOf('.'));
+
     private static final String SERVER = "bin/postgres";
     private static final int OWNER_MAY_EXECUTE = 0100;
     private static final int BUFFER_BYTES = 1 << 16;

@@ -39,6 +39,18 @@ record PostmasterFile(ProcessHandle process, int port, boolean ready) {
                 .map(process -> new PostmasterFile(process, port, ready));
     }
 
+    /** The name of the folder with the server's programs, which contains their version; empty if it has ended. */
+    Optional<String> programs() {
+        try {
+            List<String> names = List.of(Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
+                    .split("\0", -1)[0]
+                    .split("/", -1));
+            return names.size() < 3 ? Optional.empty() : Optional.of(names.get(names.size() - 3)); // NAME/bin/postgres
+        } catch (IOException ended) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Deletes a file whose process id belongs to a process in another folder now. PostgreSQL refuses to start if that
      * process has the same user.

@@ -135,6 +135,61 @@ class ITEmbeddedPostgres {
     }
 
     @Test
+    void aServerOfAnotherMinorVersionIsReplacedAndItsDataStay() throws IOException, SQLException {
+        execute("CREATE TABLE kept AS SELECT 1 AS n");
+        DatabaseAddress before = server.address();
+        int port = Integer.parseInt(query("SHOW port"));
+        server.stop();
+        EmbeddedSettings settings = TestDatabase.settings(directory);
+        Path older = Files.createSymbolicLink(
+                directory.resolve("postgresql-18.0.0"), PostgresBinaries.unpack(settings.binaries()));
+        Path data = directory.resolve("data");
+        Process old = new ProcessBuilder(new SystemUser(settings.systemUser())
+                        .commandLine(PostgresOptions.commandLine(older + "/bin/postgres", data, port, settings, null)))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        await().until(() ->
+                PostmasterFile.read(data).filter(PostmasterFile::ready).isPresent());
+        execute("INSERT INTO kept VALUES (2)");
+
+        server = EmbeddedPostgres.start(settings);
+
+        assertThat(server.pid()).isNotEqualTo(old.pid());
+        await().until(() -> !old.isAlive());
+        assertThat(old.exitValue()).as("a clean shutdown").isZero();
+        assertThat(server.address()).isEqualTo(before);
+        assertThat(query("SELECT sum(n) FROM kept")).isEqualTo("3");
+    }
+
+    @Test
+    void dataOfAnotherMajorVersionAreLeftAlone() throws IOException, SQLException {
+        Path version = directory.resolve("data/PG_VERSION");
+        Files.writeString(version, "17\n");
+
+        assertThatThrownBy(() -> EmbeddedPostgres.start(TestDatabase.settings(directory)))
+                .hasMessageContaining("is of PostgreSQL 17, and this Troupe contains PostgreSQL 18")
+                .hasMessageContaining("troupe backup");
+
+        Files.writeString(version, "18\n");
+        assertThat(query("SELECT 1")).isEqualTo("1");
+    }
+
+    @Test
+    void theLogRotatesWhileTheServerRuns() throws SQLException {
+        execute("DO $$ BEGIN RAISE LOG '%', repeat('x', 5000000); END $$");
+        await().untilAsserted(
+                        () -> assertThat(directory.resolve("server.log.old")).exists());
+
+        execute("DO $$ BEGIN RAISE LOG 'afterwards'; END $$");
+
+        assertThat(directory.resolve("server.log"))
+                .content()
+                .contains("afterwards")
+                .hasSizeLessThan(1 << 20);
+    }
+
+    @Test
     void aStoppedServerStartsAgainAtTheSamePort() throws IOException, SQLException {
         DatabaseAddress before = server.address();
         execute("CREATE TABLE kept (n int)");
