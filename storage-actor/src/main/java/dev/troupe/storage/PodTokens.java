@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -49,15 +50,29 @@ public final class PodTokens {
 
     /** Returns a valid token. Blocks while a new one is requested. */
     String get(Pod pod, String audience, long seconds) {
+        return valid(pod, audience, seconds).text();
+    }
+
+    /** As {@link #get}, in the form of a TokenRequest's status. */
+    ObjectNode status(Pod pod, String audience, long seconds) {
+        Token token = valid(pod, audience, seconds);
+        return Json.object()
+                .put("token", token.text())
+                .put(
+                        "expirationTimestamp",
+                        token.expiry().truncatedTo(ChronoUnit.SECONDS).toString());
+    }
+
+    private Token valid(Pod pod, String audience, long seconds) {
         Key key = new Key(pod.getMetadata().getUid(), audience, seconds);
         Token known = tokens.get(key);
         Instant now = clock.instant();
         if (known != null && now.isBefore(known.renewal()) && PublishedTokenKeys.contain(feed, keyId(known.text()))) {
-            return known.text();
+            return known;
         }
         Token next = request(pod, audience, seconds, now, known);
         tokens.put(key, next);
-        return next.text();
+        return next;
     }
 
     /** The name of the key in the header of a token. */

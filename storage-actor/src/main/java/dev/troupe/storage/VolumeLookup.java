@@ -190,6 +190,11 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
     }
 
     @Override
+    public JsonNode tokenStatus(Pod pod, String audience, long seconds) {
+        return tokens.status(pod, audience, seconds);
+    }
+
+    @Override
     public Map<String, Quantity> allocatable() {
         return allocatable.get();
     }

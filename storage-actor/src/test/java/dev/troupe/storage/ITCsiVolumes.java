@@ -45,6 +45,7 @@ class ITCsiVolumes {
     private final List<String> calls = new ArrayList<>();
     private Optional<CsiDriver> driver = Optional.of(new TestDriver());
     private NodeVolumes volumes;
+    private String broken = "";
 
     /** Shows one folder in memory for each pod. */
     private final class TestDriver implements CsiDriver {
@@ -85,6 +86,9 @@ class ITCsiVolumes {
 
         @Override
         public void expand(CsiVolume volume, String stagingPath, String volumePath, long bytes) {
+            if (volume.id().equals(broken)) {
+                throw new IllegalStateException("broken");
+            }
             calls.add("expand " + volume.id() + " " + bytes);
         }
     }
@@ -195,6 +199,43 @@ class ITCsiVolumes {
         assertThat(calls).filteredOn(call -> call.startsWith("expand")).hasSize(1);
         unmount("one");
         unmount("two");
+    }
+
+    /** Mounts a volume for several nodes, and enlarges it as if another one had done its part already. */
+    private void growShared(String name) {
+        Volumes.createBound(cluster, name, """
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "%1$s"}, "spec": {
+             "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteMany"],
+             "csi": {"driver": "disk.example.com", "volumeHandle": "%1$s"}}}""".formatted(name));
+        mount(pod(name, "\"persistentVolumeClaim\": {\"claimName\": \"" + name + "\"}"));
+        cluster.edit(
+                ResourceKey.clusterScoped("persistentvolumes", name),
+                tree -> tree.withObject("/spec/capacity").put("storage", "2Gi"));
+        cluster.edit(
+                new ResourceKey("persistentvolumeclaims", "default", name),
+                tree -> tree.withObject("/status/capacity").put("storage", "2Gi"));
+    }
+
+    @Test
+    void everyNodeOfASharedVolumeEnlargesItOnce() {
+        createDriver("{\"attachRequired\": false}");
+        List<String> names = List.of("a", "b", "c");
+        names.forEach(this::growShared);
+        cluster.edit(
+                new ResourceKey("persistentvolumeclaims", "default", "c"),
+                tree -> tree.withObject("/metadata/annotations")
+                        .put("volume.kubernetes.io/node-expansion-not-required", "true"));
+        calls.clear();
+        restart();
+
+        broken = "a";
+        volumes.lookAfterVolumes();
+        assertThat(calls).as("a failure does not end the round").containsExactly("expand b " + (2L << 30));
+        broken = "";
+        volumes.lookAfterVolumes();
+        volumes.lookAfterVolumes();
+        assertThat(calls).containsExactly("expand b " + (2L << 30), "expand a " + (2L << 30));
+        names.forEach(this::unmount);
     }
 
     @Test

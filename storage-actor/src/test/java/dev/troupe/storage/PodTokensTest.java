@@ -71,6 +71,15 @@ class PodTokensTest {
     }
 
     @Test
+    void driversLearnWhenATokenExpires() {
+        String expiry = Timestamps.format(clock.instant().plusSeconds(HOUR));
+        String token = tokens.get(pod, "vault", HOUR);
+        clock.advance(Duration.ofMinutes(1));
+        assertThat(tokens.status(pod, "vault", HOUR))
+                .isEqualTo(Json.object().put("token", token).put("expirationTimestamp", expiry));
+    }
+
+    @Test
     void renewsATokenAfterFourFifthsOfItsLife() {
         assertThat(token()).isEqualTo("token-1");
         clock.advance(Duration.ofMinutes(47));

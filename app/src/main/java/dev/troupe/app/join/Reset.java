@@ -10,6 +10,7 @@ import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.protocol.volume.KubeletLink;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +84,7 @@ public final class Reset {
             }
         }
         LinuxStorage.release(layout.pods());
+        KubeletLink.to(layout.pods()).remove();
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
         if (Files.exists(containerd)) {
             ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));

@@ -9,6 +9,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.volume.ImageMounts;
+import dev.troupe.protocol.volume.KubeletLink;
 import dev.troupe.protocol.volume.KubeletPaths;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.storage.NodeVolumes;
@@ -43,6 +44,9 @@ final class Volumes {
 
     private static final long IDLE_SECONDS = 10;
 
+    /** Only one node of a machine can have it: the one that {@code init} or {@code join} has set up. */
+    private static final Path RUN_FOLDER_OF_MACHINE = Path.of("/run/troupe");
+
     private Volumes() {}
 
     /** How often deleted volumes are removed, and others get a new size. */
@@ -68,7 +72,13 @@ final class Volumes {
         Executor threads = threads();
         KubeletPaths paths =
                 new KubeletPaths(state.resolve("kubelet"), node.run().resolve("kubelet"));
-        PluginRegistry drivers = new PluginRegistry(paths, new DriverObjects(node.name(), objects, clock));
+        DriverObjects published = new DriverObjects(node.name(), objects, clock);
+        PluginRegistry drivers = new PluginRegistry(paths, registered -> {
+            if (!registered.isEmpty() && node.run().equals(RUN_FOLDER_OF_MACHINE)) {
+                KubeletLink.to(state).create();
+            }
+            published.publish(registered);
+        });
         if (node.runtime().equals("containerd")) {
             openForDrivers(paths, host.mounts());
             every(system, REGISTRATION, blocking, drivers::look);

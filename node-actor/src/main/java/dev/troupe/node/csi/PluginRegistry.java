@@ -12,20 +12,17 @@ import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,17 +38,22 @@ public final class PluginRegistry implements CsiDrivers {
 
     private final KubeletPaths paths;
     private final DriverPublisher publisher;
-    private final Map<Path, Registered> registered = new HashMap<>();
+
+    /** In the order of their registration: of two with one name, as during an update of a driver, the later one counts. */
+    private final Map<Path, Registered> registered = new LinkedHashMap<>();
+
     private final Map<Path, Failed> failed = new HashMap<>();
-    private final Map<String, CsiSocket> drivers = new ConcurrentHashMap<>();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final Set<Path> registering = new HashSet<>();
 
-    /** Whether the API still names a driver that is gone. */
-    private boolean isOutdated;
+    /** Keeps the writes to the API in order. The fields above are guarded by this object, which is never held for a call. */
+    private final ReentrantLock publishing = new ReentrantLock();
 
-    private record Registered(String name, CsiSocket driver, Object identity) {}
+    /** Whether the API may differ from the registered drivers. */
+    private volatile boolean isOutdated;
 
-    private record Failed(int times, Instant next) {}
+    private record Registered(String name, CsiSocket driver, String identity) {}
+
+    private record Failed(String identity, int times, Instant next) {}
 
     /** Makes the drivers known in the API. */
     public interface DriverPublisher {
@@ -66,100 +68,130 @@ public final class PluginRegistry implements CsiDrivers {
 
     @Override
     public Optional<CsiDriver> find(String name) {
-        return Optional.ofNullable(drivers.get(name));
+        return Optional.ofNullable(drivers().get(name));
     }
 
-    /** Registers new drivers, and removes those whose socket is gone. Blocks; does nothing while another thread looks. */
+    private synchronized Map<String, CsiSocket> drivers() {
+        Map<String, CsiSocket> drivers = new HashMap<>();
+        registered.values().forEach(each -> drivers.put(each.name(), each.driver()));
+        return drivers;
+    }
+
+    /**
+     * Registers new drivers, and removes those whose socket is gone. Blocks while a driver takes its time; calls of other
+     * threads see to the other drivers meanwhile.
+     */
     public void look() {
-        if (!looking.compareAndSet(false, true)) {
-            return;
-        }
         try {
-            Set<Path> present = new HashSet<>();
-            if (Files.isDirectory(paths.registry())) {
-                try (DirectoryStream<Path> sockets = Files.newDirectoryStream(paths.registry(), "*.sock")) {
-                    sockets.forEach(present::add);
+            for (Map.Entry<Path, String> socket : removeGone().entrySet()) {
+                if (claim(socket.getKey())) {
+                    register(socket.getKey(), socket.getValue());
                 }
             }
-            removeOthers(present);
-            for (Path socket : present) {
-                if (!registered.containsKey(socket) && isDue(socket)) {
-                    register(socket);
-                }
-            }
-            if (isOutdated) {
+            if (isOutdated && !publishing.isLocked()) {
                 publish();
             }
         } catch (IOException e) {
             LOG.warn("cannot register CSI drivers: {}", Failures.text(e));
-        } finally {
-            looking.set(false);
         }
     }
 
-    private void removeOthers(Set<Path> present) throws IOException {
-        failed.keySet().retainAll(present);
-        for (Iterator<Map.Entry<Path, Registered>> all = registered.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<Path, Registered> each = all.next();
-            Path socket = each.getKey();
-            // A restarted registrar creates a new socket with the same name.
-            if (!present.contains(socket)
-                    || !identity(socket).equals(each.getValue().identity())) {
-                all.remove();
-                drivers.remove(each.getValue().name(), each.getValue().driver());
-                each.getValue().driver().close();
-                isOutdated = true;
+    /** Returns the sockets that exist. */
+    private synchronized Map<Path, String> removeGone() throws IOException {
+        Map<Path, String> present = PluginSockets.in(paths.registry());
+        failed.entrySet().removeIf(each -> !each.getValue().identity().equals(present.get(each.getKey())));
+        Map.copyOf(registered).forEach((socket, each) -> {
+            if (!each.identity().equals(present.get(socket))) {
+                forget(socket);
+            }
+        });
+        return present;
+    }
+
+    private synchronized boolean claim(Path socket) {
+        Failed before = failed.get(socket);
+        return !registered.containsKey(socket)
+                && (before == null || !Instant.now().isBefore(before.next()))
+                && registering.add(socket);
+    }
+
+    private void register(Path socket, String identity) {
+        try (UnixSocketChannel channel = new UnixSocketChannel(paths.shortened(socket))) {
+            PluginInfo info = registrar(channel).getInfo(InfoRequest.getDefaultInstance());
+            CsiSocket driver = connect(info, socket, channel);
+            synchronized (this) {
+                registered.put(socket, new Registered(info.getName(), driver, identity));
+            }
+            // A registrar exits when it hears of a failure. That would not help while the API is away.
+            publish();
+            registrar(channel)
+                    .notifyRegistrationStatus(RegistrationStatus.newBuilder()
+                            .setPluginRegistered(true)
+                            .build());
+            LOG.info("registered the CSI driver {}", info.getName());
+        } catch (IOException | StatusRuntimeException | IllegalArgumentException e) {
+            retryLater(socket, identity);
+            LOG.warn("cannot register the plugin at {}: {}", paths.registry().relativize(socket), Failures.text(e));
+        } finally {
+            synchronized (this) {
+                registering.remove(socket);
             }
         }
     }
 
-    private static Object identity(Path socket) throws IOException {
-        return Files.getAttribute(socket, "unix:ino") + "/" + Files.getAttribute(socket, "unix:ctime");
+    /** Each call has its own deadline: the driver may take minutes between two of them. */
+    private static RegistrationGrpc.RegistrationBlockingStub registrar(UnixSocketChannel channel) {
+        return RegistrationGrpc.newBlockingStub(channel.grpc()).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private boolean isDue(Path socket) {
-        Failed before = failed.get(socket);
-        return before == null || !Instant.now().isBefore(before.next());
-    }
-
-    private void register(Path socket) {
-        try (UnixSocketChannel channel = new UnixSocketChannel(paths.shortened(socket))) {
-            Object identity = identity(socket);
-            RegistrationGrpc.RegistrationBlockingStub registrar = RegistrationGrpc.newBlockingStub(channel.grpc())
-                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            PluginInfo info = registrar.getInfo(InfoRequest.getDefaultInstance());
+    /** Tells the registrar why if it fails. */
+    private CsiSocket connect(PluginInfo info, Path socket, UnixSocketChannel channel) throws IOException {
+        try {
             if (!info.getType().equals(CSI)) {
                 throw new IOException("plugins of the type " + info.getType() + " are not supported");
             }
-            CsiSocket driver = new CsiSocket(paths.shortened(paths.real(info.getEndpoint())));
-            registered.put(socket, new Registered(info.getName(), driver, identity));
-            drivers.put(info.getName(), driver);
-            publish();
-            registrar.notifyRegistrationStatus(
-                    RegistrationStatus.newBuilder().setPluginRegistered(true).build());
-            failed.remove(socket);
-            LOG.info("registered the CSI driver {}", info.getName());
-        } catch (IOException | StatusRuntimeException e) {
-            forget(socket);
-            Failed before = failed.get(socket);
-            int times = before == null ? 1 : before.times() + 1;
-            failed.put(socket, new Failed(times, Instant.now().plus(RETRIES.after(times))));
-            LOG.warn("cannot register the plugin at {}: {}", socket.getFileName(), Failures.text(e));
+            return new CsiSocket(
+                    paths.shortened(info.getEndpoint().isEmpty() ? socket : paths.real(info.getEndpoint())));
+        } catch (IOException | IllegalArgumentException e) {
+            try {
+                registrar(channel)
+                        .notifyRegistrationStatus(RegistrationStatus.newBuilder()
+                                .setError(Failures.text(e))
+                                .build());
+            } catch (StatusRuntimeException exited) {
+                e.addSuppressed(exited);
+            }
+            throw e;
         }
     }
 
-    private void forget(Path socket) {
-        Registered incomplete = registered.remove(socket);
-        if (incomplete != null) {
-            drivers.remove(incomplete.name());
-            incomplete.driver().close();
+    private synchronized void retryLater(Path socket, String identity) {
+        forget(socket);
+        Failed before = failed.get(socket);
+        int times = before == null ? 1 : before.times() + 1;
+        failed.put(socket, new Failed(identity, times, Instant.now().plus(RETRIES.after(times))));
+    }
+
+    private synchronized void forget(Path socket) {
+        Registered gone = registered.remove(socket);
+        if (gone != null) {
+            gone.driver().close();
+            isOutdated = true;
         }
     }
 
     private void publish() throws IOException {
-        Map<String, NodeOfDriver> nodes = new HashMap<>();
-        drivers.forEach((name, driver) -> nodes.put(name, NodeOfDriver.of(driver.node())));
-        publisher.publish(nodes);
-        isOutdated = false;
+        publishing.lock();
+        try {
+            isOutdated = false;
+            Map<String, NodeOfDriver> nodes = new HashMap<>();
+            drivers().forEach((name, driver) -> nodes.put(name, NodeOfDriver.of(driver.node())));
+            publisher.publish(nodes);
+        } catch (IOException e) {
+            isOutdated = true;
+            throw e;
+        } finally {
+            publishing.unlock();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.node.csi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.troupe.node.csi.proto.InfoRequest;
 import dev.troupe.node.csi.proto.NodeGetCapabilitiesRequest;
@@ -36,6 +37,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,10 +52,12 @@ class PluginRegistryTest {
 
     private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Map<String, NodeOfDriver>> published = new ArrayList<>();
-    private final List<RegistrationStatus> told = new ArrayList<>();
+    private final List<RegistrationStatus> told = new CopyOnWriteArrayList<>();
     private final List<NodePublishVolumeRequest> requests = new ArrayList<>();
     private PluginRegistry registry;
-    private Server server;
+    private final List<Server> servers = new ArrayList<>();
+    private final CompletableFuture<Void> askedSlowDriver = new CompletableFuture<>();
+    private final CompletableFuture<Void> slowDriverAnswers = new CompletableFuture<>();
     private volatile Status status = Status.INTERNAL;
 
     @BeforeEach
@@ -59,19 +65,29 @@ class PluginRegistryTest {
         KubeletPaths paths = new KubeletPaths(folder, folder);
         registry = new PluginRegistry(paths, drivers -> published.add(Map.copyOf(drivers)));
         Files.createDirectories(paths.registry());
-        server = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket()))
+        serve(socket(), "CSIPlugin", "disk.example.com", "/var/lib/kubelet/plugins_registry/disk.sock");
+    }
+
+    private void serve(Path socket, String type, String name, String endpoint) throws IOException {
+        PluginInfo info = PluginInfo.newBuilder()
+                .setType(type)
+                .setName(name)
+                .setEndpoint(endpoint)
+                .addSupportedVersions("1.0.0")
+                .build();
+        servers.add(NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .channelType(NioServerDomainSocketChannel.class)
                 .bossEventLoopGroup(threads)
                 .workerEventLoopGroup(threads)
-                .addService(new Registrar())
-                .addService(new Driver())
+                .addService(new Registrar(info))
+                .addService(new Driver(name))
                 .build()
-                .start();
+                .start());
     }
 
     @AfterEach
     void stop() {
-        server.shutdownNow();
+        servers.forEach(Server::shutdownNow);
         threads.shutdownGracefully();
     }
 
@@ -80,14 +96,15 @@ class PluginRegistryTest {
     }
 
     private final class Registrar extends RegistrationGrpc.RegistrationImplBase {
+        private final PluginInfo info;
+
+        Registrar(PluginInfo info) {
+            this.info = info;
+        }
+
         @Override
         public void getInfo(InfoRequest request, StreamObserver<PluginInfo> reply) {
-            reply.onNext(PluginInfo.newBuilder()
-                    .setType("CSIPlugin")
-                    .setName("disk.example.com")
-                    .setEndpoint("/var/lib/kubelet/plugins_registry/disk.sock")
-                    .addSupportedVersions("1.0.0")
-                    .build());
+            reply.onNext(info);
             reply.onCompleted();
         }
 
@@ -101,8 +118,22 @@ class PluginRegistryTest {
     }
 
     private final class Driver extends NodeGrpc.NodeImplBase {
+        private final String name;
+
+        Driver(String name) {
+            this.name = name;
+        }
+
         @Override
         public void nodeGetInfo(NodeGetInfoRequest request, StreamObserver<NodeGetInfoResponse> reply) {
+            if (name.equals("broken")) {
+                reply.onError(Status.INTERNAL.withDescription("no metadata").asRuntimeException());
+                return;
+            }
+            if (name.equals("slow")) {
+                askedSlowDriver.complete(null);
+                slowDriverAnswers.join();
+            }
             reply.onNext(NodeGetInfoResponse.newBuilder()
                     .setNodeId("host-7")
                     .setMaxVolumesPerNode(3)
@@ -181,6 +212,54 @@ class PluginRegistryTest {
         registry.look();
         assertThat(registry.find("disk.example.com")).isEmpty();
         assertThat(published.getLast()).isEmpty();
+    }
+
+    @Test
+    void aSocketMayHaveAnyNameAndLieInASubfolder() throws IOException {
+        Path sub = Files.createDirectory(folder.resolve("plugins_registry/sub"));
+        serve(sub.resolve("reg"), "CSIPlugin", "deep", "");
+        serve(sub.resolve(".reg"), "CSIPlugin", "hidden", "");
+        registry.look();
+        assertThat(published.getLast()).containsOnlyKeys("disk.example.com", "deep");
+    }
+
+    @Test
+    void theRegistrarHearsOfAFailure() throws IOException {
+        serve(socket().resolveSibling("a"), "CSIPlugin", "broken", "");
+        serve(socket().resolveSibling("b"), "DRAPlugin", "devices", "");
+        registry.look();
+        assertThat(told)
+                .extracting(RegistrationStatus::getPluginRegistered, RegistrationStatus::getError)
+                .containsExactly(
+                        tuple(false, "rpc error: code = INTERNAL desc = no metadata"),
+                        tuple(false, "plugins of the type DRAPlugin are not supported"),
+                        tuple(true, ""));
+    }
+
+    @Test
+    void aSlowDriverDelaysNoOther() throws Exception {
+        serve(socket().resolveSibling("a"), "CSIPlugin", "slow", "");
+        Thread first = Thread.startVirtualThread(registry::look);
+        askedSlowDriver.get(1, TimeUnit.MINUTES);
+
+        registry.look();
+        assertThat(published.getLast()).containsOnlyKeys("disk.example.com");
+
+        slowDriverAnswers.complete(null);
+        first.join();
+        assertThat(published.getLast()).containsOnlyKeys("disk.example.com", "slow");
+        assertThat(told).hasSize(2).allMatch(RegistrationStatus::getPluginRegistered);
+    }
+
+    @Test
+    void aDriverStaysWhileOneOfItsSocketsExists() throws IOException {
+        registry.look();
+        Path second = socket().resolveSibling("new");
+        serve(second, "CSIPlugin", "disk.example.com", "");
+        registry.look();
+        Files.delete(second);
+        registry.look();
+        assertThat(published.getLast()).containsOnlyKeys("disk.example.com");
     }
 
     @Test

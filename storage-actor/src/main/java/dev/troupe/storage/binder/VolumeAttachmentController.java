@@ -33,7 +33,8 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * Decides which nodes get the volumes of CSI drivers. It names the {@link VolumeHolder holder} of each volume for one node,
- * and creates and deletes VolumeAttachments for drivers that attach. Its keys are the names of PersistentVolumes.
+ * and creates and deletes VolumeAttachments for drivers that attach. Its keys are the names of PersistentVolumes,
+ * and those of {@link AttachedVolumes}.
  *
  * <p>A volume never goes from one holder directly to the next: it has none in between. When the view contains that write, it
  * also contains the report of every node that saw itself as the holder before. Only then is the volume detached or given
@@ -46,6 +47,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     private final ObjectWriter writer;
     private final BindingWriter volumes;
     private final VolumeUse use = new VolumeUse();
+    private final AttachedVolumes attached;
 
     /** The attachments whose success the pods know. */
     private final Set<String> told = new HashSet<>();
@@ -57,6 +59,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         this.context = context;
         this.writer = new ObjectWriter(context, COMPONENT);
         this.volumes = new BindingWriter(context);
+        this.attached = new AttachedVolumes(use, writer);
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {
@@ -78,6 +81,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     @Override
     public void changed(Change change, Consumer<String> queue) {
         use.changed(change, queue);
+        attached.changed(change, queue);
         ResourceKey key = change.object().key();
         if (change.type() == Change.Type.DELETED && key.resource().equals(Resources.VOLUME_ATTACHMENTS)) {
             told.remove(key.name());
@@ -90,7 +94,11 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     }
 
     @Override
-    public CompletionStage<ReconcileResult> reconcile(String name) {
+    public CompletionStage<ReconcileResult> reconcile(String key) {
+        return key.startsWith(AttachedVolumes.KEY_PREFIX) ? attached.reconcile(key) : reconcileVolume(key);
+    }
+
+    private CompletionStage<ReconcileResult> reconcileVolume(String name) {
         DriverVolume volume = use.volume(name);
         if (volume == null) {
             refusals.remove(name);

@@ -38,6 +38,7 @@ final class VolumeUse {
     private final Index<ResourceKey, String> volumesOfClaims = new Index<>();
     private final Map<String, Attachment> attachments = new HashMap<>();
     private final Index<String, String> attachmentsOfVolumes = new Index<>();
+    private final Index<String, String> attachmentsOfNodes = new Index<>();
     private final Map<String, NodeState> nodes = new HashMap<>();
 
     /** By the name under which nodes report a disk: the volumes that stand for it, and the nodes that report it. */
@@ -190,12 +191,14 @@ final class VolumeUse {
         if (deleted) {
             attachments.remove(name);
             attachmentsOfVolumes.remove(volume, name);
+            attachmentsOfNodes.remove(Json.text(spec, "nodeName"), name);
             // Another PersistentVolume may stand for the same disk.
             DriverVolume known = volumes.get(volume);
             (known == null ? volumes.keySet() : volumesOfDisks.get(known.disk())).forEach(queue);
         } else {
             attachments.put(name, new Attachment(object, volume, Json.text(spec, "nodeName")));
             attachmentsOfVolumes.add(volume, name);
+            attachmentsOfNodes.add(Json.text(spec, "nodeName"), name);
         }
         queue.accept(volume);
     }
@@ -248,6 +251,21 @@ final class VolumeUse {
         return attachmentsOfVolumes.get(volume).stream()
                 .map(attachments::get)
                 .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The disks that their drivers have attached to a node, and not yet detached, sorted. */
+    List<String> attachedDisks(String node) {
+        return attachmentsOfNodes.get(node).stream()
+                .map(attachments::get)
+                .filter(Objects::nonNull)
+                .filter(attachment ->
+                        attachment.object().view().at("/status/attached").asBoolean())
+                .map(attachment -> volumes.get(attachment.volume()))
+                .filter(Objects::nonNull)
+                .map(DriverVolume::disk)
+                .distinct()
+                .sorted()
                 .toList();
     }
 

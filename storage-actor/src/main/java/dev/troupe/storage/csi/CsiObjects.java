@@ -40,6 +40,6 @@ public interface CsiObjects {
     /** @param reference with namespace and name; no content if it is missing */
     Map<String, String> secret(JsonNode reference);
 
-    /** A token of the pod's service account. */
-    String token(Pod pod, String audience, long seconds);
+    /** A token of the pod's service account, in the fields {@code token} and {@code expirationTimestamp}. */
+    JsonNode tokenStatus(Pod pod, String audience, long seconds);
 }

@@ -63,9 +63,9 @@ public final class CsiVolumes {
         this.drivers = drivers;
         this.objects = objects;
         this.mounts = mounts;
-        this.expansion = new CsiExpansion(objects);
         this.access = new VolumeAccess(node, objects, waitLimit);
         this.records = new VolumeRecords(paths, access::report);
+        this.expansion = new CsiExpansion(objects, records);
         this.facts = new PodFacts(objects);
     }
 
@@ -129,6 +129,9 @@ public final class CsiVolumes {
                 Progress.RESERVED);
         if (!isReady && access.isGuarded(spec, reserved.attachment())) {
             reserve(spec, reserved);
+        }
+        if (!isReady) {
+            expansion.noteSize(spec, reserved);
         }
         CsiVolume volume = volume(spec, group, access.metadata(reserved.attachment()));
         CsiVolume ofPod = facts.addTo(volume, spec, pod, features);

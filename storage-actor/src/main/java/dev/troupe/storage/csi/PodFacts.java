@@ -46,7 +46,7 @@ final class PodFacts {
         for (JsonNode request : features.path("tokenRequests")) {
             String audience = Json.text(request, "audience");
             long seconds = request.path("expirationSeconds").asLong(TOKEN_SECONDS);
-            tokens.putObject(audience).put("token", objects.token(pod, audience, seconds));
+            tokens.set(audience, objects.tokenStatus(pod, audience, seconds));
         }
         if (!tokens.isEmpty()) {
             target.put(FACTS + "serviceAccount.tokens", tokens.toString());

@@ -111,6 +111,22 @@ class VolumeAttachmentControllerTest {
         awaitAttachments("n2");
     }
 
+    @Test
+    void aNodeListsItsAttachedVolumes() {
+        ResourceKey pod = pod("first", "n1");
+        awaitAttachments("n1");
+        cluster.edit(attachment("n1"), tree -> Json.child(tree, "status").put("attached", true));
+        await().untilAsserted(
+                        () -> assertThat(cluster.existing(node("n1")).tree().at("/status/volumesAttached"))
+                                .hasToString("[{\"name\":\"" + DISK + "\",\"devicePath\":\"\"}]"));
+        assertThat(cluster.existing(node("n2")).tree().path("status").has("volumesAttached"))
+                .isFalse();
+
+        cluster.remove(pod);
+
+        await().until(() -> !cluster.existing(node("n1")).tree().path("status").has("volumesAttached"));
+    }
+
     private static ResourceKey node(String name) {
         return ResourceKey.clusterScoped(Resources.NODES, name);
     }
