@@ -9,6 +9,7 @@ import dev.troupe.node.plan.NodeFeatures;
 import dev.troupe.node.plan.NodeStatusPlan;
 import dev.troupe.node.plan.PodStatusPlan;
 import dev.troupe.node.pod.ExclusivePodFence;
+import dev.troupe.node.pod.ImagePulls;
 import dev.troupe.node.pod.PodCgroups;
 import dev.troupe.node.pod.PodWorkerDependencies;
 import dev.troupe.node.pod.PulledImages;
@@ -70,6 +71,7 @@ record NodeAgentDependencies(
                 new PodCgroups(settings.cgroupMount(), settings.singleProcessOomKill(), confinement.podPidsLimit()),
                 fence,
                 new PulledImages(settings.paths().state(), settings.imageVerification()),
+                new ImagePulls(settings.maxParallelImagePulls(), parts.blocking()),
                 parts.rotation(),
                 parts.clock(),
                 parts.blocking());

@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param registration values for the Node object: {@code taints}, {@code pod-cidr}, {@code annotations}
  * @param endpointPort 0 for none
  * @param singleProcessOomKill empty for the default of the host's control groups
+ * @param maxParallelImagePulls 0 for no limit
  * @param milliCpu 0 for the machine's capacity
  * @param memoryBytes 0 for the machine's capacity
  */
@@ -59,6 +60,7 @@ public record NodeAgentSettings(
         Duration relistInterval,
         StorageSettings storage,
         ImageVerification imageVerification,
+        int maxParallelImagePulls,
         ShutdownSettings shutdown) {
 
     /** @param node the object at {@code troupe.node} */
@@ -97,6 +99,7 @@ public record NodeAgentSettings(
                 node.getDuration("relist-interval"),
                 StorageSettings.of(node),
                 ImageVerification.of(node),
+                node.getInt("max-parallel-image-pulls"),
                 ShutdownSettings.of(node));
     }
 

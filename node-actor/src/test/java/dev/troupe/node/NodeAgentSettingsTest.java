@@ -64,6 +64,7 @@ class NodeAgentSettingsTest {
                                 50,
                                 Duration.ofMinutes(5)),
                         new ImageVerification(ImageVerification.Policy.NEVER_VERIFY_PRELOADED_IMAGES, List.of()),
+                        5,
                         new ShutdownSettings(Duration.ofSeconds(90), Duration.ofSeconds(30))));
     }
 

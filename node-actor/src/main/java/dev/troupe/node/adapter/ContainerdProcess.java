@@ -82,8 +82,7 @@ public final class ContainerdProcess implements AutoCloseable {
         boolean changed = folder.prepare(runtime);
         Optional<ProcessHandle> running = folder.running();
         if (running.isPresent() && (changed || hasOtherProxies(running.get()))) {
-            LOG.info(
-                    "containerd's program, configuration or environment has changed; restarting it, containers stay");
+            LOG.info("containerd's program, configuration or environment has changed; restarting it, containers stay");
             end(running.get());
             running = Optional.empty();
         }

@@ -23,8 +23,6 @@ import dev.troupe.node.adapter.cri.ListPodSandboxRequest;
 import dev.troupe.node.adapter.cri.PodSandboxFilter;
 import dev.troupe.node.adapter.cri.PodSandboxStatusRequest;
 import dev.troupe.node.adapter.cri.PortForwardRequest;
-import dev.troupe.node.adapter.cri.PullImageRequest;
-import dev.troupe.node.adapter.cri.PullImageResponse;
 import dev.troupe.node.adapter.cri.RemoveContainerRequest;
 import dev.troupe.node.adapter.cri.RemoveImageRequest;
 import dev.troupe.node.adapter.cri.RemovePodSandboxRequest;
@@ -83,6 +81,7 @@ public final class CriRuntime implements ContainerRuntime {
     private final UnixSocketChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
     private final ImageServiceGrpc.ImageServiceFutureStub images;
+    private final CriPulls pulls;
 
     /** Connects lazily: the socket need not exist yet. The network plugins handle host ports. */
     public CriRuntime(Path socket) {
@@ -101,6 +100,7 @@ public final class CriRuntime implements ContainerRuntime {
         channel = new UnixSocketChannel(socket);
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
         images = ImageServiceGrpc.newFutureStub(channel.grpc());
+        pulls = new CriPulls(channel, socket, CriPulls.SILENCE_LIMIT);
     }
 
     /** Sets the node's host ports to those of the running sandboxes; once, when the node starts. */
@@ -349,12 +349,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<String> pullImage(String image, @Nullable RegistryAuth auth) {
-        PullImageRequest.Builder request = PullImageRequest.newBuilder().setImage(ToCri.image(image));
-        if (auth != null) {
-            request.setAuth(ToCri.auth(auth));
-        }
-        // No deadline: how long a pull takes depends on the image. The runtime aborts a pull without progress.
-        return ask(images.pullImage(request.build()), PullImageResponse::getImageRef);
+        return pulls.pull(image, auth);
     }
 
     @Override

@@ -15,22 +15,35 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Ensures that images are present, as their pull policies require. */
 final class ImageSteps {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageSteps.class);
+
+    /** How long the runtime may go on with a pull that is cancelled. */
+    private static final long CANCEL_SECONDS = 5;
+
     private final ContainerRuntime runtime;
     private final PulledImages pulled;
+    private final ImagePulls pulls;
     private final InstantSource clock;
     private final Executor blocking;
 
-    ImageSteps(ContainerRuntime runtime, PulledImages pulled, InstantSource clock, Executor blocking) {
+    ImageSteps(
+            ContainerRuntime runtime, PulledImages pulled, ImagePulls pulls, InstantSource clock, Executor blocking) {
         this.runtime = runtime;
         this.pulled = pulled;
+        this.pulls = pulls;
         this.clock = clock;
         this.blocking = blocking;
     }
@@ -47,8 +60,9 @@ final class ImageSteps {
         }
         String policy = ImageNames.policy(container);
         List<PullCredential> credentials = PullSecrets.forImage(image, secrets);
-        return runtime.imageStatus(ImageNames.withTag(image))
-                .thenComposeAsync(
+        CompletionStage<Optional<ImageFacts>> status = runtime.imageStatus(ImageNames.withTag(image));
+        ImagePulls.Need need = pulls.need(pod.getMetadata().getUid(), container.getName(), image);
+        return status.thenComposeAsync(
                         found -> {
                             if (found.isPresent()
                                     && !policy.equals("Always")
@@ -70,42 +84,86 @@ final class ImageSteps {
                                 return CompletableFuture.<Outcome>completedFuture(
                                         new Outcome.ImageFailed("ErrImageNeverPull", message, false));
                             }
-                            return pull(image, credentials, place, events);
+                            return pull(need, credentials, found, place, events);
                         },
-                        blocking);
+                        blocking)
+                .whenComplete((_, _) -> pulls.forget(need));
     }
 
     private CompletionStage<Outcome> pull(
-            String image, List<PullCredential> credentials, ContainerPlace place, PodEvents events) {
+            ImagePulls.Need need,
+            List<PullCredential> credentials,
+            Optional<ImageFacts> before,
+            ContainerPlace place,
+            PodEvents events) {
+        String image = need.image();
         events.normal(place, "Pulling", "Pulling image \"" + image + "\"");
         Instant begun = clock.instant();
         pulled.begun(image);
-        return pull(image, credentials, 0)
+        return pull(need, credentials, 0)
                 .thenApply(brought -> {
-                    String took = GoDuration.text(Duration.between(begun, clock.instant()));
+                    Instant now = clock.instant();
+                    String took = GoDuration.text(Duration.between(brought.started(), now));
                     events.normal(
                             place,
                             "Pulled",
-                            "Successfully pulled image \"" + image + "\" in " + took + " (" + took
+                            "Successfully pulled image \"" + image + "\" in " + took + " ("
+                                    + GoDuration.text(Duration.between(begun, now))
                                     + " including waiting). Image size: " + brought.bytes() + " bytes.");
                     return (Outcome) new Outcome.ImageReady(brought.ref());
                 })
                 .exceptionally(failure -> {
+                    if (need.ended().isDone()) {
+                        return new Outcome.Done(); // the worker plans again, without a back-off
+                    }
                     String message = Failures.text(failure);
                     events.warning(place, "Failed", "Failed to pull image \"" + image + "\": " + message);
                     events.warning(place, "Failed", "Error: ErrImagePull");
                     return new Outcome.ImageFailed("ErrImagePull", message, true);
                 })
-                .whenCompleteAsync((outcome, never) -> pulled.ended(image), blocking);
+                .whenCompleteAsync(
+                        (outcome, never) -> {
+                            if (outcome instanceof Outcome.Done && !credentials.isEmpty()) {
+                                endCancelled(image, before);
+                            } else {
+                                pulled.ended(image);
+                            }
+                        },
+                        blocking);
     }
 
-    private record Pulled(String ref, long bytes) {}
+    /** The runtime may finish a pull just as it is cancelled. Its image must not look like an imported one, open to all. */
+    private void endCancelled(String image, Optional<ImageFacts> before) {
+        CompletableFuture.completedFuture(ImageNames.withTag(image))
+                .thenComposeAsync(
+                        runtime::imageStatus,
+                        CompletableFuture.delayedExecutor(CANCEL_SECONDS, TimeUnit.SECONDS, blocking))
+                .whenCompleteAsync(
+                        (found, failure) -> {
+                            if (failure != null) {
+                                LOG.warn(
+                                        "cannot tell whether the cancelled pull of {} has brought it: {}",
+                                        image,
+                                        Failures.text(failure));
+                            } else if (!found.map(ImageFacts::id).equals(before.map(ImageFacts::id))) {
+                                found.ifPresent(facts -> pulled.pulledByNobody(image, facts.id()));
+                            }
+                            pulled.ended(image);
+                        },
+                        blocking);
+    }
+
+    private record Pulled(String ref, long bytes, Instant started) {}
 
     /** Tries one credential after the other; without any, pulls anonymously. */
-    private CompletionStage<Pulled> pull(String image, List<PullCredential> credentials, int from) {
+    private CompletionStage<Pulled> pull(ImagePulls.Need need, List<PullCredential> credentials, int from) {
+        String image = need.image();
+        AtomicReference<Instant> started = new AtomicReference<>(clock.instant());
         @Nullable PullCredential credential = from < credentials.size() ? credentials.get(from) : null;
-        CompletionStage<Pulled> done = runtime.pullImage(
-                        ImageNames.withTag(image), credential == null ? null : credential.auth())
+        CompletionStage<Pulled> done = pulls.run(need, () -> {
+                    started.set(clock.instant());
+                    return runtime.pullImage(ImageNames.withTag(image), credential == null ? null : credential.auth());
+                })
                 .thenCompose(ref -> runtime.imageStatus(ref)
                         .exceptionally(failure -> Optional.empty())
                         .thenApplyAsync(
@@ -114,11 +172,12 @@ final class ImageSteps {
                                     pulled.pulled(image, id, credential);
                                     return new Pulled(
                                             ref,
-                                            facts.map(ImageFacts::sizeBytes).orElse(0L));
+                                            facts.map(ImageFacts::sizeBytes).orElse(0L),
+                                            Objects.requireNonNull(started.get()));
                                 },
                                 blocking));
         return from + 1 < credentials.size()
-                ? done.exceptionallyCompose(failure -> pull(image, credentials, from + 1))
+                ? done.exceptionallyCompose(failure -> pull(need, credentials, from + 1))
                 : done;
     }
 }

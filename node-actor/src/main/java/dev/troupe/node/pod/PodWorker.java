@@ -208,6 +208,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         if (stopping) {
             memory.terminating(now);
         }
+        services.steps().endUnneededPulls(uid, goal instanceof DesiredPodState.End ? null : pod);
         Plan plan = PodPlanner.plan(pod, seen, snapshot(), orphanGraceSeconds, now);
         for (PodAction step : plan.steps()) {
             begin(step, seen);

@@ -82,6 +82,13 @@ public final class PulledImages {
         remember(image, id, used);
     }
 
+    /** Records that an image comes from a registry, without giving anybody access to it. */
+    synchronized void pulledByNobody(String image, String id) {
+        ObjectNode record = read(ofImage(id)) instanceof ObjectNode object ? object : Json.object();
+        record.withObjectProperty(ImageVerification.repository(image));
+        write(ofImage(id), record);
+    }
+
     /** Forgets a removed image: if it is loaded from an archive later, every pod may use it. */
     public synchronized void forget(String id) {
         delete(ofImage(id));

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Executes steps. Shared by all workers; has no state of any pod. Its stages never fail. */
+/** Executes steps. Shared by all workers; has no state of any pod but its pulls. Its stages never fail. */
 public final class StepRunner {
     private final ContainerRuntime runtime;
     private final VolumeManager volumes;
@@ -45,6 +45,7 @@ public final class StepRunner {
     private final ExclusivePodFence exclusives;
     private final InstantSource clock;
     private final Executor blocking;
+    private final ImagePulls pulls;
     private final ImageSteps images;
     private final ContainerSteps containers;
     private final StorageSteps storage;
@@ -60,6 +61,7 @@ public final class StepRunner {
             PodCgroups cgroups,
             ExclusivePodFence exclusives,
             PulledImages pulled,
+            ImagePulls pulls,
             EndpointDrain rotation,
             InstantSource clock,
             Executor blocking) {
@@ -73,7 +75,8 @@ public final class StepRunner {
         this.clock = clock;
         this.blocking = blocking;
         this.folders = new PodFolders(node.paths());
-        this.images = new ImageSteps(runtime, pulled, clock, blocking);
+        this.pulls = pulls;
+        this.images = new ImageSteps(runtime, pulled, pulls, clock, blocking);
         this.storage = new StorageSteps(runtime, node.paths(), blocking);
         this.resizes = new ResizeSteps(runtime, node, cgroups, blocking);
         HookRunner hooks = new HookRunner(runtime, blocking);
@@ -150,6 +153,15 @@ public final class StepRunner {
                 });
             case PodAction.DeleteObject delete -> deleteObject(pod(subject));
         };
+    }
+
+    /**
+     * Ends the pulls of images that a pod does not name any more.
+     *
+     * @param pod null if it is ending
+     */
+    void endUnneededPulls(String uid, @Nullable Pod pod) {
+        pulls.endUnneeded(uid, pod);
     }
 
     CompletionStage<Optional<String>> postStart(Subject subject, String container, String instanceId) {

@@ -82,7 +82,10 @@ public interface ContainerRuntime extends AutoCloseable {
 
     CompletionStage<List<ImageFacts>> listImages();
 
-    /** Pulls the image from its registry. Returns the reference (a digest) by which containers can name it. */
+    /**
+     * Pulls the image from its registry. Returns the reference (a digest) by which containers can name it. Fails if the pull
+     * makes no progress for minutes. Cancelling the result ends the pull.
+     */
     CompletionStage<String> pullImage(String image, @Nullable RegistryAuth auth);
 
     CompletionStage<Void> removeImage(String image);

@@ -40,6 +40,17 @@ class PulledImagesTest {
     }
 
     @Test
+    void whatACancelledPullHasBroughtIsForNobody() {
+        images().pulledByNobody(IMAGE, "sha256:1");
+        assertThat(images().isOpen(IMAGE, "sha256:1", List.of(MINE))).isFalse();
+        assertThat(images().isOpen("sha256:1", "sha256:1", List.of())).isFalse();
+
+        images().pulled(IMAGE, "sha256:1", MINE);
+        images().pulledByNobody(IMAGE, "sha256:1");
+        assertThat(images().isOpen(IMAGE, "sha256:1", List.of(MINE))).isTrue();
+    }
+
+    @Test
     void whatWasPulledWithoutCredentialsIsForEverybody() {
         images().pulled(IMAGE, "sha256:1", null);
         assertThat(images().isOpen(IMAGE, "sha256:1", List.of())).isTrue();

@@ -1,0 +1,70 @@
+package dev.troupe.node.adapter;
+
+import dev.troupe.api.Failures;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells from containerd's folder whether its pulls get on. containerd does not say which download belongs to which pull, so
+ * progress of one counts for all. For one thread.
+ */
+final class ContainerdDownloads implements BooleanSupplier {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerdDownloads.class);
+    private static final String CONTENT = "io.containerd.content.v1.content";
+
+    private final Path folder;
+    private Map<String, Long> sizes = Map.of();
+
+    /** @param folder as {@link ContainerdSettings#directory} */
+    ContainerdDownloads(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Whether bytes have arrived since the last call, or a layer is being unpacked. In doubt, yes. */
+    @Override
+    public boolean getAsBoolean() {
+        Map<String, Long> before = sizes;
+        sizes = new HashMap<>();
+        for (File download : list(folder.resolve("root").resolve(CONTENT).resolve("ingest"))) {
+            sizes.put(download.getName(), new File(download, "data").length());
+        }
+        try {
+            return !sizes.equals(before) || isUnpacking();
+        } catch (IOException e) {
+            LOG.debug("cannot tell whether containerd unpacks an image: {}", Failures.text(e));
+            return true;
+        }
+    }
+
+    private static List<File> list(Path downloads) {
+        File[] found = downloads.toFile().listFiles();
+        return found == null ? List.of() : List.of(found);
+    }
+
+    /** containerd keeps a finished download open only while it reads it. */
+    private boolean isUnpacking() throws IOException {
+        String pid = Files.readString(folder.resolve("containerd.pid")).strip();
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc", pid, "fd"))) {
+            for (Path descriptor : descriptors.toList()) {
+                try {
+                    if (Files.readSymbolicLink(descriptor).toString().contains(CONTENT + "/blobs/")) {
+                        return true;
+                    }
+                } catch (NoSuchFileException closed) {
+                    LOG.trace("{} was closed meanwhile", descriptor);
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.troupe.node.adapter;
+
+import com.google.common.util.concurrent.ListenableFuture;
+import dev.troupe.api.GoDuration;
+import dev.troupe.node.adapter.cri.ImageServiceGrpc;
+import dev.troupe.node.adapter.cri.PullImageRequest;
+import dev.troupe.node.adapter.cri.PullImageResponse;
+import dev.troupe.node.port.RegistryAuth;
+import dev.troupe.node.port.RuntimeFailure;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Pulls images. A pull has no deadline, because its time depends on the image, but it ends if nothing arrives. */
+final class CriPulls {
+    /** The limit of containerd 1.7 and later. containerd 1.6 has none. */
+    static final Duration SILENCE_LIMIT = Duration.ofMinutes(5);
+
+    private static final int LOOKS = 10;
+
+    private final ImageServiceGrpc.ImageServiceFutureStub images;
+    private final Path folder;
+    private final Duration silenceLimit;
+
+    /** @param socket lies in containerd's folder */
+    CriPulls(UnixSocketChannel channel, Path socket, Duration silenceLimit) {
+        this.images = ImageServiceGrpc.newFutureStub(channel.grpc());
+        this.folder = socket.resolveSibling("");
+        this.silenceLimit = silenceLimit;
+    }
+
+    /** Cancelling the result ends the pull. */
+    CompletableFuture<String> pull(String image, @Nullable RegistryAuth auth) {
+        PullImageRequest.Builder request = PullImageRequest.newBuilder().setImage(ToCri.image(image));
+        if (auth != null) {
+            request.setAuth(ToCri.auth(auth));
+        }
+        ListenableFuture<PullImageResponse> call = images.pullImage(request.build());
+        CompletableFuture<String> pull =
+                CriCalls.ask(call, PullImageResponse::getImageRef).toCompletableFuture();
+        pull.whenComplete((_, _) -> call.cancel(true));
+        watch(pull, new ContainerdDownloads(folder), 0);
+        return pull;
+    }
+
+    /** Counts looks and not time, so that a pause of the whole machine ends no pull. */
+    private void watch(CompletableFuture<String> pull, ContainerdDownloads progress, int looksInVain) {
+        if (looksInVain == LOOKS) {
+            pull.completeExceptionally(new RuntimeFailure(
+                    RuntimeFailure.Kind.DEADLINE_EXCEEDED,
+                    "the registry has sent nothing for " + GoDuration.text(silenceLimit)));
+            return;
+        }
+        CompletableFuture.delayedExecutor(
+                        silenceLimit.toMillis() / LOOKS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    if (!pull.isDone()) {
+                        watch(pull, progress, progress.getAsBoolean() ? 0 : looksInVain + 1);
+                    }
+                });
+    }
+}
