@@ -12,7 +12,7 @@ kind: ClusterRole
 metadata: {name: prometheus}
 rules:
 - {nonResourceURLs: [/metrics, /metrics/slis], verbs: [get]}
-- {apiGroups: [""], resources: [nodes/proxy], verbs: [get]}
+- {apiGroups: [""], resources: [nodes/metrics], verbs: [get]}
 - {apiGroups: [""], resources: [nodes, pods, services], verbs: [get, list, watch]}
 - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
 ---

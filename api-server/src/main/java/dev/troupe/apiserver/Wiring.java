@@ -192,6 +192,7 @@ final class Wiring {
         verbs.put("log", "get", new LogVerb(streams, ports.clock()));
         Verb proxy = admission.before(new ProxyVerb(
                 new ProxyTargets(ports.feed()),
+                authorizer,
                 new ReverseProxy(vertx, ProxyVerb.PATIENCE),
                 clients.relay(ProxyVerb.PATIENCE)));
         for (String verb : List.of("get", "create", "update", "patch", "delete")) {

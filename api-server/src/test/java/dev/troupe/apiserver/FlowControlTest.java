@@ -123,6 +123,8 @@ final class FlowControlTest {
         assertThat(Json.read(late.body()).path("message").asText())
                 .isEqualTo("Too many requests, please try again later.");
         assertThat(late.headers().firstValue("Retry-After")).hasValue("1");
+        await().untilAsserted(() -> assertThat(server.get("/metrics").body())
+                .containsPattern("apiserver_request_terminations_total\\{code=\"429\".*} [1-9]"));
 
         assertThat(waiting).isNotDone();
         half.getOutputStream().write(REVIEW.substring(1).getBytes(StandardCharsets.US_ASCII));

@@ -164,6 +164,10 @@ final class MetricsTest {
         await().untilAsserted(() -> assertThat(Json.text(
                         Conditions.find(server.cluster.existing(created.key()).tree(), "Available"), "reason"))
                 .isEqualTo("ServiceNotFound"));
+        assertThat(server.get("/metrics").body())
+                .contains("aggregator_unavailable_apiservice{name=\"v1beta1.metrics.k8s.io\"} 1.0")
+                .contains("apiservice_total{name=\"v1beta1.metrics.k8s.io\",reason=\"ServiceNotFound\"} ");
+        assertThat(server.get("/api/v1/nodes/there/proxy/metrics").body()).doesNotContain("aggregator_");
         assertThat(names(API + "/pods")).contains("near");
         assertThat(get(API).path("resources").findValuesAsText("name")).containsExactlyInAnyOrder("nodes", "pods");
     }

@@ -78,7 +78,7 @@ final class NodeEndpointTest {
     }
 
     @Test
-    void onlyControlNodesAndMastersMayAsk() throws Exception {
+    void onlyControlNodesAndMastersNeedNoRole() throws Exception {
         try (OtherNode there = OtherNode.of(server)) {
             there.pods.log = NodeEndpointTest::sendNothing;
             CertificateAuthority authority = server.pki.authority();
@@ -97,7 +97,7 @@ final class NodeEndpointTest {
             HttpResponse<String> user = ask(there, authority.client("alice", List.of("devs"), now));
             assertThat(user.statusCode()).isEqualTo(403);
             assertThat(Json.read(user.body()).path("message").asText())
-                    .isEqualTo("Forbidden (user=alice, verb=get, resource=nodes, subresource=proxy)");
+                    .isEqualTo("Forbidden (user=alice, verb=get, resource=nodes, subresource(s)=[proxy])");
             assertThat(ask(there, null).statusCode()).isEqualTo(401);
             assertThat(ask(there, null, "Authorization", "Bearer " + ServerFixture.MASTER_TOKEN)
                             .statusCode())
@@ -275,7 +275,7 @@ final class NodeEndpointTest {
     @Test
     void podsWithoutANode() throws Exception {
         server.cluster.create(Builders.pod("default", "far"));
-        HttpResponse<String> log = server.get(LOG);
+        HttpResponse<String> log = server.get(LOG.replace("container=c", "container=main"));
         assertThat(log.statusCode()).isEqualTo(200);
         assertThat(log.body()).isEmpty();
         try (Socket socket = Upgrades.connect(server, "POST", EXEC, Upgrades.SPDY)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.testkit.Builders;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -49,6 +50,16 @@ final class NodeProxyTest {
                         .body())
                 .isEqualTo("hello\n");
         assertThat(server.get(NODE + "/proxy/nothing").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aPodWithoutANodeHasOnlyTheLogsOfItsContainers() throws Exception {
+        server.cluster.create(Builders.pod("default", "waiting"));
+        String log = "/api/v1/namespaces/default/pods/waiting/log";
+        assertThat(server.get(log).statusCode()).isEqualTo(200);
+        HttpResponse<String> unknown = server.get(log + "?container=other");
+        assertThat(unknown.statusCode()).isEqualTo(400);
+        assertThat(unknown.body()).contains("container other is not valid for pod waiting");
     }
 
     @Test

@@ -2,12 +2,18 @@ package dev.troupe.apiserver;
 
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.node.KubeletReviews;
 import dev.troupe.apiserver.node.KubeletServer;
 import dev.troupe.apiserver.node.NodeTrust;
+import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.apiserver.security.Tokens;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.rbac.RbacIndex;
 import dev.troupe.testkit.Builders;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
 
 /** Another node in a fixture's cluster, with its own endpoint and the pod {@code default/far}. */
 final class OtherNode implements AutoCloseable {
@@ -20,13 +26,26 @@ final class OtherNode implements AutoCloseable {
 
     /** Starts the endpoint, and adds the node and the pod to the fixture's cluster. */
     static OtherNode of(ServerFixture server) throws Exception {
-        OtherNode node = new OtherNode(server.link(server.pki, NAME, "127.0.0.1"), server.cluster);
+        return of(server, byRoles(server.cluster));
+    }
+
+    static OtherNode of(ServerFixture server, KubeletReviews reviews) throws Exception {
+        OtherNode node = new OtherNode(server.link(server.pki, NAME, "127.0.0.1"), server.cluster, reviews);
         register(server, node.endpoint.port());
         return node;
     }
 
     OtherNode(NodeTrust link, ChangeFeed feed) {
-        endpoint = KubeletServer.start("127.0.0.1", link, pods, images, feed, InstantSource.system())
+        this(link, feed, byRoles(feed));
+    }
+
+    /** Knows no tokens. */
+    private static KubeletReviews byRoles(ChangeFeed feed) {
+        return KubeletReviews.local(NAME, Tokens.of(Map.of()), new Authorizer(Set.of(), feed, new RbacIndex(feed)));
+    }
+
+    private OtherNode(NodeTrust link, ChangeFeed feed, KubeletReviews reviews) {
+        endpoint = KubeletServer.start("127.0.0.1", link, pods, images, reviews, feed, InstantSource.system())
                 .toCompletableFuture()
                 .join();
     }

@@ -90,23 +90,24 @@ class ITMetrics {
     }
 
     /** Starts a Prometheus with an account that has the published rights. */
-    private PrometheusServer prometheus(ClusterUnderTest cluster) throws IOException {
+    private PrometheusServer prometheus(ClusterUnderTest cluster, String configuration) throws IOException {
         Credentials administrator = Credentials.read(cluster.kubeconfig());
         kubectl.apply(Files.readString(PrometheusServer.PUBLISHED.resolve("access.yaml")));
         Files.writeString(folder.resolve("token"), kubectl.run("create", "token", "-n", "monitoring", "prometheus"));
         String authority = kubectl.run(
                 "config", "view", "--raw", "-o", "jsonpath={.clusters[0].cluster.certificate-authority-data}");
         Files.write(folder.resolve("ca.crt"), Base64.getDecoder().decode(authority));
-        return PrometheusServer.start(folder, administrator.server().getAuthority(), cluster.nodeName());
+        return PrometheusServer.start(
+                configuration, folder, administrator.server().getAuthority(), cluster.nodeName());
     }
 
     @Test
-    void alertsAndDashboardUseMetricsThatExist(ClusterUnderTest cluster) throws IOException {
+    void alertsDashboardAndMixinUseMetricsThatExist(ClusterUnderTest cluster) throws IOException {
         List<String> expressions = published();
         assertThat(metrics(expressions)).hasSizeGreaterThan(30);
         workspace.apply(BUSY);
         workspace.awaitReady("busy");
-        try (PrometheusServer prometheus = prometheus(cluster)) {
+        try (PrometheusServer prometheus = prometheus(cluster, "prometheus.yml")) {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(prometheus
                                     .get("targets")
@@ -129,6 +130,7 @@ class ITMetrics {
                     .untilAsserted(() -> assertThat(
                                     prometheus.query("container_cpu_cfs_throttled_periods_total" + own + " > 0"))
                             .isNotEmpty());
+            findsTheSeriesOfKubernetesMixin(cluster);
         } finally {
             kubectl.run(
                     "delete",
@@ -136,6 +138,15 @@ class ITMetrics {
                     PrometheusServer.PUBLISHED.resolve("access.yaml").toString(),
                     "--wait=false",
                     "--ignore-not-found");
+        }
+    }
+
+    private void findsTheSeriesOfKubernetesMixin(ClusterUnderTest cluster) throws IOException {
+        try (PrometheusServer prometheus = prometheus(cluster, "prometheus-mixin.yml")) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(MixinSeries.selectors())
+                            .filteredOn(selector -> prometheus.query(selector).isEmpty())
+                            .isEmpty());
         }
     }
 
@@ -149,6 +160,7 @@ class ITMetrics {
                 "/metrics/slis",
                 node + "/metrics",
                 node + "/metrics/cadvisor",
+                node + "/metrics/slis",
                 node + "/metrics/resource")) {
             String metrics = workspace.api().get(path).body();
             Subprocess.Result result =

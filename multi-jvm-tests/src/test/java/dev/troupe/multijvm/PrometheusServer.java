@@ -41,19 +41,21 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     /**
+     * @param file one of the published configurations
      * @param folder with the files {@code token} and {@code ca.crt}
      * @param server the address and port of the cluster's API
      */
-    static PrometheusServer start(Path folder, String server, String node) throws IOException {
-        Files.copy(PUBLISHED.resolve("alerts.yml"), folder.resolve("alerts.yml"));
-        Path configuration = folder.resolve("prometheus.yml");
-        Files.writeString(configuration, configuration(folder, server, node));
+    static PrometheusServer start(String file, Path folder, String server, String node) throws IOException {
+        Path own = Files.createTempDirectory(folder, "prometheus");
+        Files.copy(PUBLISHED.resolve("alerts.yml"), own.resolve("alerts.yml"));
+        Path configuration = own.resolve(file);
+        Files.writeString(configuration, configuration(file, folder, server, node));
         HostProgram.run("promtool", "check", "config", configuration.toString());
-        Path log = folder.resolve("log");
+        Path log = own.resolve("log");
         Process process = new ProcessBuilder(
                         HostPrograms.find("prometheus").toString(),
                         "--config.file=" + configuration,
-                        "--storage.tsdb.path=" + folder.resolve("data"),
+                        "--storage.tsdb.path=" + own.resolve("data"),
                         "--web.listen-address=127.0.0.1:0")
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -62,9 +64,9 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     /** Debian's Prometheus cannot ask Kubernetes for its targets, so it gets what the API would answer. */
-    private static String configuration(Path folder, String server, String node) throws IOException {
+    private static String configuration(String file, Path folder, String server, String node) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
-        JsonNode configuration = yaml.readTree(Files.readString(PUBLISHED.resolve("prometheus.yml"))
+        JsonNode configuration = yaml.readTree(Files.readString(PUBLISHED.resolve(file))
                 .replace(SECRETS, folder.toString())
                 .replace("kubernetes.default.svc:443", server)
                 .replace("scrape_interval: 30s", "scrape_interval: 1s"));

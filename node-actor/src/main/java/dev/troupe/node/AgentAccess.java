@@ -1,11 +1,14 @@
 package dev.troupe.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.node.log.LogPublisher;
 import dev.troupe.node.log.LogQuery;
 import dev.troupe.node.log.LogTarget;
+import dev.troupe.node.log.NodeLogFiles;
+import dev.troupe.node.plan.CollectorPaths;
 import dev.troupe.node.plan.Labels;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.port.ContainerFilter;
@@ -18,8 +21,10 @@ import dev.troupe.node.port.SandboxSummary;
 import dev.troupe.node.port.Streams;
 import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.pod.ContainerChoice;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -27,6 +32,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +61,27 @@ public final class AgentAccess implements NodeAccess {
         return meter.latest()
                 .<CompletionStage<NodeUsage>>map(CompletableFuture::completedFuture)
                 .orElseGet(NodeAccess.super::usage);
+    }
+
+    @Override
+    public CompletionStage<Optional<NodeStats>> stats(boolean withDisks) {
+        return meter.stats(feed, withDisks);
+    }
+
+    @Override
+    public CompletionStage<JsonNode> runningPods() {
+        return translated(RuntimeListing.of(runtime, settings.name()).thenApply(RuntimeListing::runningPods));
+    }
+
+    @Override
+    public CompletionStage<JsonNode> configuration() {
+        return CompletableFuture.completedFuture(KubeletConfiguration.of(settings));
+    }
+
+    @Override
+    public CompletionStage<LogEntry> logEntry(List<String> path) {
+        NodeLogFiles files = new NodeLogFiles(CollectorPaths.LOGS, settings.paths());
+        return CompletableFuture.supplyAsync(() -> files.find(path), Thread::startVirtualThread);
     }
 
     @Override
@@ -133,7 +160,7 @@ public final class AgentAccess implements NodeAccess {
     }
 
     private CompletionStage<String> running(Pod pod, String name) {
-        String container = LogTarget.choose(pod, name);
+        String container = ContainerChoice.of(pod, name);
         Map<String, String> labels =
                 Map.of(Labels.POD_UID, pod.getMetadata().getUid(), Labels.CONTAINER_NAME, container);
         return runtime.listContainers(new ContainerFilter("", labels))

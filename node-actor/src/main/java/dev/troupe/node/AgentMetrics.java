@@ -1,9 +1,12 @@
 package dev.troupe.node;
 
+import dev.troupe.node.pod.EvictionMetrics;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.node.port.SandboxSummary;
 import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.List;
 import java.util.Locale;
 
@@ -27,7 +30,22 @@ final class AgentMetrics {
             .withoutExemplars()
             .register();
 
+    private static final Histogram RELIST = Histogram.builder()
+            .name("kubelet_pleg_relist_duration_seconds")
+            .help("Time in which the runtime lists all sandboxes and containers.")
+            .classicOnly()
+            .withoutExemplars()
+            .register();
+
+    static {
+        EvictionMetrics.register();
+    }
+
     private AgentMetrics() {}
+
+    static void relisted(long nanos) {
+        RELIST.observe(Unit.nanosToSeconds(nanos));
+    }
 
     static void listed(String nodeName, List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {
         NODE.labelValues(nodeName).set(1);

@@ -389,6 +389,6 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         }
         lastSeen.clear();
         lastSeen.putAll(seen);
-        services().rotateLogs().accept(listing);
+        services().lookAfterLogs().accept(listing);
     }
 }

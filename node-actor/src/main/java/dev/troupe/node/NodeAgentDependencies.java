@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.Confinement;
 import dev.troupe.node.plan.DnsPlan;
@@ -30,14 +31,14 @@ import java.util.function.Consumer;
  * @param pods the dependencies of the workers
  * @param fence decides whether exclusive pods may run
  * @param qosGroups to be updated when the node's pods have changed
- * @param rotateLogs rotates the large logs of the listed containers, and returns at once
+ * @param lookAfterLogs rotates and links the logs of the listed containers, and returns at once
  */
 record NodeAgentDependencies(
         NodeContext node,
         PodWorkerDependencies pods,
         ExclusivePodFence fence,
         QosGroupUpdater qosGroups,
-        Consumer<RuntimeListing> rotateLogs) {
+        Consumer<RuntimeListing> lookAfterLogs) {
 
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
@@ -92,9 +93,10 @@ record NodeAgentDependencies(
 
     private static Consumer<RuntimeListing> logRotation(NodeAgent.Parts parts) {
         NodeAgentSettings settings = parts.settings();
+        new LogLinks(settings.paths()).createFolder();
         LogRotation rotation = new LogRotation(parts.runtime(), settings.logMaxBytes(), settings.logMaxFiles());
         return listing -> parts.blocking()
-                .execute(() -> listing.rotateLogs(
+                .execute(() -> listing.lookAfterLogs(
                         rotation, settings.paths(), parts.clock().instant()));
     }
 

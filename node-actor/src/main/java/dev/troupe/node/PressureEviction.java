@@ -7,6 +7,7 @@ import dev.troupe.node.plan.EvictionRanking.Candidate;
 import dev.troupe.node.plan.EvictionRanking.Shortage;
 import dev.troupe.node.plan.EvictionRanking.Victim;
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.pod.EvictionMetrics;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.time.BackOff;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -115,13 +116,14 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
         }
         EvictionRanking.first(measured, shortage)
                 .ifPresentOrElse(
-                        this::evict,
+                        victim -> evict(victim, shortage),
                         () -> getContext()
                                 .getLog()
                                 .warn("{} is scarce, and there is no pod to evict", shortage.resource()));
     }
 
-    private void evict(Victim victim) {
+    private void evict(Victim victim, Shortage shortage) {
+        EvictionMetrics.evicted(shortage);
         getContext().getLog().warn("evicting pod {}: {}", victim.uid(), victim.message());
         leaving = new Leaving(victim.uid(), parts.clock().instant());
         agent.tell(victim);

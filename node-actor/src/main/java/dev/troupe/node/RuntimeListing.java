@@ -1,5 +1,10 @@
 package dev.troupe.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.Labels;
 import dev.troupe.node.plan.PodPaths;
@@ -10,7 +15,6 @@ import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxSummary;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,11 +29,13 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
     /** Asks the runtime, and counts what it finds in the metrics. */
     static CompletionStage<RuntimeListing> of(ContainerRuntime runtime, String nodeName) {
         Map<String, String> ours = SandboxPlan.nodeLabel(nodeName);
+        long begin = System.nanoTime();
         return runtime.listPodSandboxes(new SandboxFilter(ours))
                 .thenCombine(runtime.listContainers(new ContainerFilter("", ours)), (sandboxes, containers) -> {
                     AgentMetrics.listed(nodeName, sandboxes, containers);
                     return new RuntimeListing(sandboxes, containers);
-                });
+                })
+                .whenComplete((_, _) -> AgentMetrics.relisted(System.nanoTime() - begin));
     }
 
     /** States by id, grouped by the pod's uid. */
@@ -46,18 +52,39 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
         return seen;
     }
 
-    /** Rotates logs that have become too large. Blocks briefly. */
-    void rotateLogs(LogRotation rotation, PodPaths paths, Instant now) {
+    /** Rotates logs that have become too large, and updates the links to all logs. Blocks briefly. */
+    void lookAfterLogs(LogRotation rotation, PodPaths paths, Instant now) {
+        new LogLinks(paths)
+                .update(containers.stream().map(RuntimeListing::instance).toList());
         for (ContainerSummary container : containers) {
             if (container.state() == ContainerState.RUNNING) {
-                Map<String, String> labels = container.labels();
-                Path folder = paths.podLogs(
-                        labels.getOrDefault(Labels.POD_NAMESPACE, ""),
-                        labels.getOrDefault(Labels.POD_NAME, ""),
-                        labels.getOrDefault(Labels.POD_UID, ""));
-                rotation.check(
-                        container.id(), folder.resolve(PodPaths.log(container.name(), container.attempt())), now);
+                rotation.check(container.id(), instance(container).log(paths), now);
             }
         }
+    }
+
+    private static LogLinks.Instance instance(ContainerSummary container) {
+        return new LogLinks.Instance(container.id(), container.name(), container.attempt(), container.labels());
+    }
+
+    /** The pods with a running sandbox, as a PodList with no more than the runtime knows. */
+    JsonNode runningPods() {
+        ObjectNode list = Json.object().put("kind", "PodList").put("apiVersion", "v1");
+        list.putObject("metadata");
+        ArrayNode items = list.putArray("items");
+        for (SandboxSummary sandbox :
+                sandboxes.stream().filter(SandboxSummary::ready).toList()) {
+            ObjectNode pod = items.addObject();
+            pod.putObject("metadata")
+                    .put("name", sandbox.identity().name())
+                    .put("namespace", sandbox.identity().namespace())
+                    .put("uid", sandbox.identity().uid());
+            ArrayNode running = pod.putObject("spec").putArray("containers");
+            containers.stream()
+                    .filter(each -> each.sandboxId().equals(sandbox.id()) && each.state() == ContainerState.RUNNING)
+                    .forEach(
+                            each -> running.addObject().put("name", each.name()).put("image", each.image()));
+        }
+        return list;
     }
 }

@@ -10,6 +10,7 @@ import dev.troupe.node.plan.EvictionRanking.Victim;
 import dev.troupe.node.plan.NodeFacts;
 import dev.troupe.node.plan.PodPaths;
 import dev.troupe.node.port.ContainerConfig;
+import dev.troupe.testkit.Metrics;
 import dev.troupe.testkit.PodBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,6 +119,8 @@ class PressureEvictionTest {
         assertThat(victims.getFirst().message())
                 .startsWith("The node was low on resource: memory. Threshold quantity: 100Mi, available: 50Mi. "
                         + "Container main was using 300Mi, request is 0");
+        assertThat(Metrics.value("kubelet_evictions", "eviction_signal", "memory.available"))
+                .isPositive();
         awaitNoOther();
         leave("large");
         awaitVictims(large, small);

@@ -163,6 +163,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
         String nominated = nominations.nodeOf(pod.uid());
         nominations.hideFor(pod);
         int place = pick(pod, nominated);
+        metrics.picked(attempt);
         if (place != SchedulingCycle.NONE) {
             nominations.restore();
             List<Claim> waiting = waiting(pod);

@@ -37,6 +37,13 @@ final class SchedulerMetrics {
             .classicExponentialUpperBounds(0.001, 2, 15)
             .withoutExemplars()
             .register();
+    private static final Histogram ALGORITHM_DURATION = Histogram.builder()
+            .name("scheduler_scheduling_algorithm_duration_seconds")
+            .help("Time in which an attempt filters and scores the nodes.")
+            .classicOnly()
+            .classicExponentialUpperBounds(0.001, 2, 15)
+            .withoutExemplars()
+            .register();
     private static final Histogram POD_DURATION = Histogram.builder()
             .name("scheduler_pod_scheduling_sli_duration_seconds")
             .help("Time from a pod's arrival in the queue to its binding, over all attempts.")
@@ -66,6 +73,11 @@ final class SchedulerMetrics {
     Attempt begin(PodInfo pod, SchedulingQueue queue) {
         Instant now = clock.instant();
         return new Attempt(now, queue.attempts(pod.uid()), Objects.requireNonNullElse(queue.since(pod.uid()), now));
+    }
+
+    /** The attempt has found a node, or that there is none. */
+    void picked(Attempt attempt) {
+        ALGORITHM_DURATION.observe(secondsSince(attempt.began()));
     }
 
     void scheduled(Attempt attempt) {

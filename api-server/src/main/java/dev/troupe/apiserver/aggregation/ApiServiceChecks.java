@@ -43,7 +43,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
     private static final ReconcileResult AGAIN = ReconcileResult.again(Duration.ofSeconds(5));
     private static final int ATTEMPTS = 5;
     private static final String AVAILABLE = "Available";
-    private static final String UNREACHABLE = "FailedDiscoveryCheck";
+    static final String UNREACHABLE = "FailedDiscoveryCheck";
     private static final String MANAGER = "kube-aggregator";
 
     private final Aggregator aggregator;
@@ -100,6 +100,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
         String name = object.key().name();
         if (change.type() == Change.Type.DELETED) {
             services.remove(name);
+            AvailabilityMetrics.deleted(name);
             return;
         }
         StoredObject before = services.put(name, object);
@@ -246,6 +247,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
     }
 
     private CompletionStage<ReconcileResult> report(ResourceKey key, JsonNode object, Result result) {
+        AvailabilityMetrics.checked(key.name(), result.available(), result.reason());
         JsonNode present = Conditions.find(object, AVAILABLE);
         ObjectNode status = Json.object();
         status.set("conditions", Conditions.copy(object.path("status").path("conditions")));

@@ -9,6 +9,7 @@ final class WaitingExchange {
     private final RequestContext exchange;
     private final Runnable next;
     private long timer;
+    private long since;
 
     /** @param next handles the request when it has its seats */
     WaitingExchange(RequestContext exchange, Runnable next) {
@@ -21,6 +22,7 @@ final class WaitingExchange {
      * @param mostMillis how long it may last
      */
     void begin(Runnable late, long mostMillis) {
+        since = System.nanoTime();
         exchange.request().pause();
         timer = vertx().setTimer(Math.max(1, mostMillis), timer -> late.run());
         exchange.request().response().closeHandler(gone -> late.run());
@@ -44,6 +46,7 @@ final class WaitingExchange {
 
     /** The request does not wait any more. */
     void end() {
+        exchange.queued(System.nanoTime() - since);
         vertx().cancelTimer(timer);
         exchange.request().response().closeHandler(null);
         exchange.request().resume();

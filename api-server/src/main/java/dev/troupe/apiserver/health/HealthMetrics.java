@@ -24,6 +24,13 @@ public final class HealthMetrics {
 
     HealthMetrics() {}
 
+    /** The one check of a node's endpoint: that it answers. */
+    public static MetricSnapshots ping() {
+        HealthMetrics metrics = new HealthMetrics();
+        metrics.latest.labelValues("ping", "healthz").set(1);
+        return metrics.all();
+    }
+
     /** @param endpoint {@code livez}, {@code readyz} or {@code healthz} */
     void count(String endpoint, String check, boolean success) {
         latest.labelValues(check, endpoint).set(success ? 1 : 0);

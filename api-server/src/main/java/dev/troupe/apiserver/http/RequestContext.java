@@ -45,6 +45,7 @@ public final class RequestContext {
     private volatile Turn turn = Turn.FREE;
     private volatile AuditTrail audit = AuditTrail.NONE;
     private volatile @Nullable String traceparent;
+    private long queuedNanos;
 
     public RequestContext(HttpServerRequest request, Context context, Query query) {
         this.request = request;
@@ -65,6 +66,15 @@ public final class RequestContext {
     /** Sets these resources; call this first. */
     public void take(Turn taken) {
         turn = taken;
+    }
+
+    /** How long the request has waited for these resources. Only for its event loop. */
+    public long queuedNanos() {
+        return queuedNanos;
+    }
+
+    public void queued(long nanos) {
+        queuedNanos = nanos;
     }
 
     /** What the audit log learns about the request. */

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.monitoring;
 
+import dev.troupe.api.KubernetesVersion;
 import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.http.RequestContext;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
@@ -9,6 +10,8 @@ import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Responses in Prometheus' text format, or in OpenMetrics for clients that accept it. */
 public final class MetricsAnswer {
@@ -30,8 +34,21 @@ public final class MetricsAnswer {
 
     private static final String CONTAINERS = "container_";
 
-    /** A worker's actors have no other page. */
-    private static final String MAILBOXES = "troupe_mailbox_";
+    private static final String PROBES = "prober_";
+
+    /** What agent and API server have in common. A worker has no other page for it. */
+    private static final List<String> SHARED = List.of("troupe_mailbox_", "process_", "jvm_", "rest_client_");
+
+    private static final MetricSnapshot BUILD = InfoSnapshot.builder()
+            .name("kubernetes_build")
+            .help("The version of Kubernetes that this process implements.")
+            .dataPoint(InfoSnapshot.InfoDataPointSnapshot.builder()
+                    .labels(Labels.of(
+                            "major", KubernetesVersion.MAJOR,
+                            "minor", KubernetesVersion.MINOR,
+                            "git_version", KubernetesVersion.RELEASE + "+troupe"))
+                    .build())
+            .build();
 
     private MetricsAnswer() {}
 
@@ -53,27 +70,37 @@ public final class MetricsAnswer {
      * @param more metrics that are computed only for the response
      */
     public static Answer ofControlNode(RequestContext exchange, Collection<MetricSnapshot> more) {
-        return of(exchange, registered(name -> !name.startsWith(AGENT) && !name.startsWith(CONTAINERS), more));
+        return ofProcess(exchange, name -> Stream.of(AGENT, CONTAINERS, PROBES).noneMatch(name::startsWith), more);
     }
 
-    /** The metrics of this process' node agent. */
-    public static Answer ofAgent(RequestContext exchange) {
-        Predicate<String> names = name -> name.startsWith(AGENT)
-                || name.startsWith(MAILBOXES)
-                || name.startsWith("process_")
-                || name.startsWith("jvm_");
-        return of(exchange, registered(names, List.of()));
+    /** The metrics of this process' node agent, and {@code more}. */
+    public static Answer ofAgent(RequestContext exchange, Collection<MetricSnapshot> more) {
+        return ofProcess(
+                exchange, name -> name.startsWith(AGENT) || SHARED.stream().anyMatch(name::startsWith), more);
     }
 
     /** What this node's containers use. */
     public static Answer ofContainers(RequestContext exchange) {
-        return of(exchange, registered(name -> name.startsWith(CONTAINERS), List.of()));
+        return of(exchange, new MetricSnapshots(registered(name -> name.startsWith(CONTAINERS))));
     }
 
-    private static MetricSnapshots registered(Predicate<String> names, Collection<MetricSnapshot> more) {
+    /** The results of this node's probes. */
+    public static Answer ofProbes(RequestContext exchange) {
+        return of(exchange, new MetricSnapshots(registered(name -> name.startsWith(PROBES))));
+    }
+
+    private static Answer ofProcess(RequestContext exchange, Predicate<String> names, Collection<MetricSnapshot> more) {
         List<MetricSnapshot> all = new ArrayList<>(more);
-        Registry.ALL.scrape(names).forEach(all::add);
-        return new MetricSnapshots(all);
+        all.add(BUILD);
+        all.addAll(registered(names));
+        return of(exchange, new MetricSnapshots(all));
+    }
+
+    /** The registry filters only collectors that tell their name in advance. */
+    private static List<MetricSnapshot> registered(Predicate<String> names) {
+        return Registry.ALL.scrape(names).stream()
+                .filter(metric -> names.test(metric.getMetadata().getPrometheusName()))
+                .toList();
     }
 
     /** Exactly these metrics. */

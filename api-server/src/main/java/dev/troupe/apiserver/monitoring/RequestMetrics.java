@@ -48,6 +48,20 @@ public final class RequestMetrics {
                     0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60)
             .withoutExemplars()
             .register();
+    private static final Histogram SLI_DURATIONS = Histogram.builder()
+            .name("apiserver_request_sli_duration_seconds")
+            .help("Time from a request to the end of its response, without its wait for seats.")
+            .labelNames("verb", "group", "version", "resource", "subresource", "scope", "component")
+            .classicOnly()
+            .classicUpperBounds(0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60)
+            .withoutExemplars()
+            .register();
+    private static final Counter TERMINATIONS = Counter.builder()
+            .name("apiserver_request_terminations_total")
+            .help("Requests that the server has ended because it is busy, or because their time was over.")
+            .labelNames("verb", "group", "version", "resource", "subresource", "scope", "component", "code")
+            .withoutExemplars()
+            .register();
     private static final Histogram SIZES = Histogram.builder()
             .name("apiserver_response_sizes")
             .help("Bytes of the responses to GET and LIST requests.")
@@ -80,6 +94,14 @@ public final class RequestMetrics {
     private static final Set<String> PATHS = Set.of("/healthz", "/livez", "/readyz", "/metrics");
 
     private static final Map<Key, Series> SERIES = new ConcurrentHashMap<>();
+
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int TIMEOUT = 504;
+
+    static {
+        // Alerts add these to all requests, and a sum with nothing is nothing.
+        TERMINATIONS.initLabelValues("GET", "", "", "", "", "", SERVER, Integer.toString(TOO_MANY_REQUESTS));
+    }
 
     private final ResourceRegistry resources;
 
@@ -128,9 +150,14 @@ public final class RequestMetrics {
     private record Series(
             CounterDataPoint requests,
             DistributionDataPoint durations,
+            DistributionDataPoint sliDurations,
+            @Nullable CounterDataPoint terminations,
             @Nullable DistributionDataPoint sizes) {
         static Series of(Key key) {
             Labels of = key.labels;
+            // A disruption budget refuses evictions with the same code as a busy server.
+            boolean terminated =
+                    key.code == TIMEOUT || (key.code == TOO_MANY_REQUESTS && !of.subresource.equals("eviction"));
             return new Series(
                     REQUESTS.labelValues(
                             of.verb,
@@ -145,6 +172,19 @@ public final class RequestMetrics {
                             ""),
                     DURATIONS.labelValues(
                             of.verb, key.dryRun, of.group, of.version, of.resource, of.subresource, of.scope, SERVER),
+                    SLI_DURATIONS.labelValues(
+                            of.verb, of.group, of.version, of.resource, of.subresource, of.scope, SERVER),
+                    terminated
+                            ? TERMINATIONS.labelValues(
+                                    of.verb,
+                                    of.group,
+                                    of.version,
+                                    of.resource,
+                                    of.subresource,
+                                    of.scope,
+                                    SERVER,
+                                    Integer.toString(key.code))
+                            : null,
                     READS.contains(of.verb)
                             ? SIZES.labelValues(
                                     of.verb, of.group, of.version, of.resource, of.subresource, of.scope, SERVER)
@@ -222,6 +262,10 @@ public final class RequestMetrics {
         Series series = known == null ? SERIES.computeIfAbsent(key, Series::of) : known;
         series.requests.inc();
         series.durations.observe((double) nanos / TimeUnit.SECONDS.toNanos(1));
+        series.sliDurations.observe((double) (nanos - exchange.queuedNanos()) / TimeUnit.SECONDS.toNanos(1));
+        if (series.terminations != null) {
+            series.terminations.inc();
+        }
         if (series.sizes != null) {
             series.sizes.observe(exchange.request().response().bytesWritten());
         }

@@ -1,24 +1,19 @@
 package dev.troupe.apiserver.node;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.apiserver.http.Answer;
+import dev.troupe.apiserver.http.EventLoop;
+import dev.troupe.apiserver.http.PathParts;
 import dev.troupe.apiserver.http.Query;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.http.UpgradablePosts;
-import dev.troupe.apiserver.security.Authenticator;
 import dev.troupe.apiserver.stream.PodStreams;
 import dev.troupe.apiserver.stream.StreamTarget;
-import dev.troupe.pki.NodeIdentity;
-import dev.troupe.pki.Pki;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,35 +22,26 @@ import org.jspecify.annotations.Nullable;
  * the pod.
  */
 final class EndpointHandler {
-    /** The groups with access to pods. */
-    private static final Set<String> GROUPS = Set.of(Pki.MASTERS, NodeIdentity.CONTROL_NODES);
-
     /** How long a request waits for changes that its sender has seen; afterwards it continues with the known state. */
     private static final int NEWS_MILLIS = 3_000;
 
-    private static final int FORBIDDEN = 403;
-    private static final String HEALTH = "/healthz";
-
-    private final Authenticator authenticator;
+    private final KubeletAuth auth;
     private final PodStreams pods;
-    private final KubeletPods nodePods;
-    private final KubeletStats stats;
+    private final KubeletPages pages;
     private final ImageUpload images;
     private final ChangeFeed feed;
     private final InstantSource clock;
 
     EndpointHandler(
-            Authenticator authenticator,
+            KubeletAuth auth,
             PodStreams pods,
-            KubeletPods nodePods,
-            KubeletStats stats,
+            KubeletPages pages,
             ImageUpload images,
             ChangeFeed feed,
             InstantSource clock) {
-        this.authenticator = authenticator;
+        this.auth = auth;
         this.pods = pods;
-        this.nodePods = nodePods;
-        this.stats = stats;
+        this.pages = pages;
         this.images = images;
         this.feed = feed;
         this.clock = clock;
@@ -64,48 +50,46 @@ final class EndpointHandler {
     /** Answers a request; must be called on the event loop of its connection. */
     void handle(HttpServerRequest request) {
         RequestContext exchange = new RequestContext(request, Vertx.currentContext(), Query.parse(request.query()));
-        try {
-            HttpMethod method = UpgradablePosts.method(request);
-            check(authenticator.authenticate(request), method);
+        request.pause();
+        safely(exchange, () -> {
             String path = request.path() == null ? "" : request.path();
-            if (ImageUpload.isAskedFor(method, path)) {
-                images.handle(exchange);
-                return;
-            }
-            if (method == HttpMethod.GET && path.equals(HEALTH)) {
-                exchange.send(Answer.text(200, "ok"));
-                return;
-            }
-            if (method == HttpMethod.GET && path.equals(KubeletPods.PATH)) {
-                exchange.send(nodePods.answer());
-                return;
-            }
-            if (method == HttpMethod.GET && KubeletStats.isAskedFor(path)) {
-                exchange.send(stats.answer(path, exchange));
-                return;
-            }
-            NodeUris.Asked asked = NodeUris.read(path, exchange.query(), clock.instant());
-            long revision = revision(request.getHeader(StreamTarget.Node.REVISION_HEADER));
-            request.pause();
-            if (revision <= feed.head()) {
-                serve(asked, exchange);
-            } else {
-                serveOnceKnown(revision, asked, exchange);
-            }
+            // Rights and routes are chosen by the same decoded segments.
+            List<String> parts = PathParts.split(path);
+            auth.check(request, parts.isEmpty() ? "" : parts.getFirst())
+                    .whenComplete((_, refusal) -> EventLoop.run(exchange.context(), () -> {
+                        if (refusal != null) {
+                            exchange.fail(refusal);
+                        } else if (!request.response().closed()) {
+                            safely(exchange, () -> route(exchange, path, parts));
+                        }
+                    }));
+        });
+    }
+
+    private static void safely(RequestContext exchange, Runnable work) {
+        try {
+            work.run();
         } catch (RuntimeException e) {
             exchange.fail(e);
         }
     }
 
-    /** @throws ApiException in a kubelet's wording */
-    private static void check(UserInfo caller, HttpMethod method) {
-        if (caller.equals(Authenticator.ANONYMOUS)) {
-            throw ApiException.unauthorized();
+    private void route(RequestContext exchange, String path, List<String> parts) {
+        HttpServerRequest request = exchange.request();
+        HttpMethod method = UpgradablePosts.method(request);
+        if (ImageUpload.isAskedFor(method, path)) {
+            images.handle(exchange);
+            return;
         }
-        if (caller.groups().stream().noneMatch(GROUPS::contains)) {
-            String verb = method == HttpMethod.POST ? "create" : method.name().toLowerCase(Locale.ROOT);
-            String why = "Forbidden (user=" + caller.user() + ", verb=" + verb + ", resource=nodes, subresource=proxy)";
-            throw new ApiException(FORBIDDEN, "Forbidden", why, "", "", "", List.of(), 0);
+        if ((method == HttpMethod.GET || method == HttpMethod.HEAD) && pages.serve(parts, exchange)) {
+            return;
+        }
+        NodeUris.Asked asked = NodeUris.read(path, exchange.query(), clock.instant());
+        long revision = revision(request.getHeader(StreamTarget.Node.REVISION_HEADER));
+        if (revision <= feed.head()) {
+            serve(asked, exchange);
+        } else {
+            serveOnceKnown(revision, asked, exchange);
         }
     }
 
@@ -123,13 +107,7 @@ final class EndpointHandler {
                 .thenApply(reached -> true)
                 .exceptionally(unavailable -> false)
                 .completeOnTimeout(false, NEWS_MILLIS, TimeUnit.MILLISECONDS)
-                .thenRun(() -> exchange.context().runOnContext(ignored -> {
-                    try {
-                        serve(asked, exchange);
-                    } catch (RuntimeException e) {
-                        exchange.fail(e);
-                    }
-                }));
+                .thenRun(() -> EventLoop.run(exchange.context(), () -> safely(exchange, () -> serve(asked, exchange))));
     }
 
     private void serve(NodeUris.Asked asked, RequestContext exchange) {

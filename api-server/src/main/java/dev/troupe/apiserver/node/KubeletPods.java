@@ -10,8 +10,6 @@ import java.util.StringJoiner;
 
 /** The kubelet's response at {@code /pods}: the pods assigned to this node. */
 final class KubeletPods {
-    static final String PATH = "/pods";
-
     private final String node;
     private final ChangeFeed feed;
 

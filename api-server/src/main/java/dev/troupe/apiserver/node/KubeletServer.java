@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a node's API to the API servers of its cluster, and to administrators: its pods' logs and streams at a
- * kubelet's paths, and the upload of images. Uses TLS with client certificates.
+ * Serves a kubelet's API for this node: its pods' logs and streams, {@link KubeletPages}, and the upload of images.
+ * {@link KubeletAuth} decides who may use it.
  */
 public final class KubeletServer {
     /** The path for image archives; other paths are a kubelet's. */
@@ -53,17 +53,25 @@ public final class KubeletServer {
      * @param host the node's address
      * @param local the node's pods
      * @param images the node's images
+     * @param reviews for callers other than control nodes and administrators
      * @param feed to wait for changes that an API server has already seen, and for revoked certificates
      */
     public static CompletionStage<KubeletServer> start(
-            String host, NodeTrust link, NodeAccess local, ImageStore images, ChangeFeed feed, InstantSource clock) {
+            String host,
+            NodeTrust link,
+            NodeAccess local,
+            ImageStore images,
+            KubeletReviews reviews,
+            ChangeFeed feed,
+            InstantSource clock) {
         Vertx vertx = EventLoops.start(1);
         ClientCertificates certificates = new ClientCertificates(link.authority(), clock);
         EndpointHandler handler = new EndpointHandler(
-                new Authenticator(certificates, new RevokedCertificates(feed), Tokens.of(Map.of()), clock),
+                new KubeletAuth(
+                        new Authenticator(certificates, new RevokedCertificates(feed), Tokens.of(Map.of()), clock),
+                        reviews),
                 new PodStreams(PodAccess.local(local), Dialer.plain(vertx)),
-                new KubeletPods(link.name(), feed),
-                new KubeletStats(local),
+                new KubeletPages(link, local, feed, clock),
                 new ImageUpload(vertx, images),
                 feed,
                 clock);

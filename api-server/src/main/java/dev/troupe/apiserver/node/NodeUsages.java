@@ -33,6 +33,8 @@ final class NodeUsages implements ResourceMetrics {
     /** Nodes measure less often than this. */
     private static final Duration REUSE = Duration.ofSeconds(3);
 
+    private static final String SUMMARY = "/stats/summary?" + UsageSummary.BRIEF + "=true";
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeUsages.class);
 
     private final String self;
@@ -97,7 +99,7 @@ final class NodeUsages implements ResourceMetrics {
         NodeAddress address = feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
                 .map(found -> NodeAddress.of(found.tree()))
                 .orElseThrow(() -> new IllegalStateException("no such node"));
-        StreamTarget.Node target = new StreamTarget.Node(node, address.host(), address.port(), KubeletStats.SUMMARY, 0);
+        StreamTarget.Node target = new StreamTarget.Node(node, address.host(), address.port(), SUMMARY, 0);
         return endpoints
                 .body(target, PATIENCE)
                 .map(body -> UsageSummary.read(Json.read(body.getBytes())))

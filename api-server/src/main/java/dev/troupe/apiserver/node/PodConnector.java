@@ -8,6 +8,8 @@ import dev.troupe.apiserver.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.ContainerChoice;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,7 +51,7 @@ public final class PodConnector implements PodAccess {
         }
 
         /** The pod is not assigned to a node. */
-        record Nowhere() implements Route {}
+        record Nowhere(Pod pod) implements Route {}
     }
 
     @Override
@@ -68,7 +70,10 @@ public final class PodConnector implements PodAccess {
         return route(request.pod()).thenCompose(route -> switch (route) {
             case Route.Here here -> local.logs(request);
             case Route.Elsewhere elsewhere -> remoteLogs.open(elsewhere.target(NodeUris.of(request)));
-            case Route.Nowhere nowhere -> CompletableFuture.completedFuture(new NoLog());
+            case Route.Nowhere nowhere -> {
+                ContainerChoice.of(nowhere.pod(), request.container()); // refuses a wrong name, as a node would
+                yield CompletableFuture.completedFuture(new NoLog());
+            }
         });
     }
 
@@ -85,7 +90,7 @@ public final class PodConnector implements PodAccess {
     private Route known(ResourceKey pod) {
         String name = found(pod).header().nodeName();
         if (name.isEmpty()) {
-            return new Route.Nowhere();
+            return new Route.Nowhere(found(pod).as(Pod.class));
         }
         if (name.equals(self)) {
             return new Route.Here();

@@ -20,6 +20,9 @@ import java.util.List;
  * the kubelet's, {@code windowNanoSeconds}, tells over which time the processor usage is an average.
  */
 final class UsageSummary {
+    /** The query parameter that leaves out disks and networks. */
+    static final String BRIEF = "only_cpu_and_memory";
+
     private static final String TIME = "time";
     private static final String NANO_CORES = "usageNanoCores";
     private static final String CPU_NANOS = "usageCoreNanoSeconds";
@@ -65,7 +68,7 @@ final class UsageSummary {
                 all.stream().mapToLong(ResourceUsage::workingSetBytes).sum());
     }
 
-    private static void put(ObjectNode entry, ResourceUsage usage) {
+    static void put(ObjectNode entry, ResourceUsage usage) {
         String time = usage.at().toString();
         entry.putObject("cpu")
                 .put(TIME, time)

@@ -1,10 +1,12 @@
 package dev.troupe.apiserver.proxy;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Resources;
 import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.http.UpgradablePosts;
 import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.apiserver.security.Authorizer;
 import dev.troupe.apiserver.security.ForeignPages;
 import dev.troupe.apiserver.security.NodePeer;
 import dev.troupe.apiserver.stream.DialFailure;
@@ -43,14 +45,17 @@ public final class ProxyVerb implements Verb {
     private static final int RETRY_SECONDS = 1;
 
     private final ProxyTargets targets;
+    private final Authorizer authorizer;
     private final ReverseProxy relay;
     private final Supplier<ReverseProxy> endpoints;
 
     /**
      * @param endpoints forwards requests to nodes' endpoints with this node's identity
      */
-    public ProxyVerb(ProxyTargets targets, ReverseProxy relay, Supplier<ReverseProxy> endpoints) {
+    public ProxyVerb(
+            ProxyTargets targets, Authorizer authorizer, ReverseProxy relay, Supplier<ReverseProxy> endpoints) {
         this.targets = targets;
+        this.authorizer = authorizer;
         this.relay = relay;
         this.endpoints = endpoints;
     }
@@ -63,6 +68,10 @@ public final class ProxyVerb implements Verb {
     @Override
     public void serve(ApiRequest request, RequestContext exchange) {
         HttpServerRequest http = exchange.request();
+        if (request.info().resource().equals(Resources.NODES) && http.headers().contains("Upgrade")) {
+            // A WebSocket is opened by GET, but on a node it can run commands in every pod.
+            authorizer.check(request.caller(), request.info().as("create"), request.query());
+        }
         HttpMethod method = UpgradablePosts.method(http);
         boolean reads = method == HttpMethod.GET || method == HttpMethod.HEAD;
         if (request.info().proxiedPath().isEmpty() && reads && !ReverseProxy.asksForUpgrade(http)) {

@@ -2,6 +2,9 @@ package dev.troupe.apiserver.security;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.protocol.object.UserInfo;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.snapshots.Unit;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -28,6 +31,17 @@ public final class Authenticator {
     private static final String BEARER = "bearer ";
     /** How long other requests on a connection may continue after its certificate has expired. */
     private static final int GRACE_SECONDS = 10;
+
+    private static final DistributionDataPoint EXPIRATIONS = Histogram.builder()
+            .name("apiserver_client_certificate_expiration_seconds")
+            .help("Time until the certificate of a request expires.")
+            .classicOnly()
+            .classicUpperBounds(
+                    0, 1800, 3600, 7200, 21600, 43200, 86400, 172800, 345600, 604800, 2592000, 7776000, 15552000,
+                    31104000)
+            .withoutExemplars()
+            .register()
+            .labelValues();
 
     private static final Shown NOTHING = new Shown(null, false);
     private static final Shown REFUSED = new Shown(null, true);
@@ -65,6 +79,7 @@ public final class Authenticator {
         ClientCertificates.Certified valid = shown.valid();
         if (valid != null && !ForeignPages.caused(request)) {
             if (clock.millis() < valid.end().toEpochMilli() && !revoked.contains(valid)) {
+                EXPIRATIONS.observe(Unit.millisToSeconds(valid.end().toEpochMilli() - clock.millis()));
                 return valid.caller();
             }
             shown = REFUSED;
@@ -96,7 +111,8 @@ public final class Authenticator {
                 .orElse(null);
     }
 
-    private static Optional<String> token(HttpServerRequest request) {
+    /** The bearer token in the header {@code Authorization}. */
+    public static Optional<String> token(HttpServerRequest request) {
         String header = request.getHeader(HttpHeaders.AUTHORIZATION);
         return header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 ? Optional.of(header.substring(BEARER.length()).trim())

@@ -1,6 +1,7 @@
 package dev.troupe.apiserver.security;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Resources;
 import dev.troupe.apiserver.history.HistoryHandler;
 import dev.troupe.apiserver.http.Query;
 import dev.troupe.apiserver.join.JoinEndpoint;
@@ -14,12 +15,15 @@ import dev.troupe.rbac.RbacIndex;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Decides who may do what. Members of some groups may do everything; nodes may do what {@link NodeAuthorizer} allows; holders of a
  * bootstrap token may ask to become a node; everybody may do what their roles allow.
  */
 public final class Authorizer {
+    private static final Pattern NODE_METRICS = Pattern.compile("/metrics(/[a-z]+)?");
+
     private final Set<String> groups;
     private final NodeAuthorizer nodes;
     private final RbacIndex roles;
@@ -97,10 +101,25 @@ public final class Authorizer {
             return holdsEverything(caller) ? Optional.empty() : refusal;
         }
         if (refusal.isEmpty()
-                || roles.allowedBy(caller, info.namespace(), attributes(info)).isPresent()) {
+                || roles.allowedBy(caller, info.namespace(), attributes(info)).isPresent()
+                || mayReadNodeMetrics(caller, info)) {
             return Optional.empty();
         }
         return refusal.get().isEmpty() ? Optional.of(missingRoles(caller, info)) : refusal;
+    }
+
+    /** Monitoring needs no {@code nodes/proxy}, which shows all logs. A name with a port would lead to other programs. */
+    private boolean mayReadNodeMetrics(UserInfo caller, RequestInfo info) {
+        return info.verb().equals("get")
+                && info.groupResource().equals(Resources.NODES)
+                && info.subresource().equals(RequestInfo.PROXY)
+                && !info.name().contains(":")
+                && NODE_METRICS.matcher(info.proxiedPath()).matches()
+                && roles.allowedBy(
+                                caller,
+                                "",
+                                AccessAttributes.resource("get", "", Resources.NODES, "metrics", info.name()))
+                        .isPresent();
     }
 
     private String missingRoles(UserInfo caller, RequestInfo info) {

@@ -79,6 +79,8 @@ public final class NodeAuthorizer {
                 allowedIf(
                         info.subresource().isEmpty() && READ.contains(info.verb()),
                         "can only read resources of this type");
+            case "tokenreviews.authentication.k8s.io", "subjectaccessreviews.authorization.k8s.io" ->
+                allowedIf(info.subresource().isEmpty() && info.verb().equals("create"), "");
             default -> Optional.of("");
         };
     }

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * and memory use is limited. Any thread may call it; everything runs on the event loop.
  */
 final class LogResponse implements Flow.Subscriber<ByteBuffer> {
+    /** The code of HTTP/2. With 0, clients may take the stream for complete. */
+    private static final long INTERNAL_ERROR = 2;
+
     private final RequestContext exchange;
     private final HttpServerResponse response;
     private final boolean followed;
@@ -75,7 +78,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
             if (begun) {
                 // The headers are sent: closing the connection is the only way left to report that the log is
                 // incomplete.
-                response.reset();
+                response.reset(INTERNAL_ERROR);
             } else {
                 exchange.fail(failure);
             }

@@ -32,7 +32,7 @@ final class AgentRows {
                     "4.1.9", "the node's configuration is private", atMost(PRIVATE, node -> List.of(node.file()))),
             new BenchmarkRow(
                     "4.1.10", "the node's configuration belongs to root", ownedBy(ROOT, node -> List.of(node.file()))),
-            new BenchmarkRow("4.2.1", "requests without a certificate are refused", AgentRows::refusesStrangers),
+            new BenchmarkRow("4.2.1", "requests without credentials are refused", AgentRows::refusesStrangers),
             new BenchmarkRow("4.2.2", "requests need authorization", AgentRows::refusesStrangers),
             new BenchmarkRow("4.2.3", "clients are authenticated by the cluster's CA", AgentRows::refusesStrangers),
             new BenchmarkRow("4.2.4", "there is no read-only port", AgentRows::readOnlyPort),

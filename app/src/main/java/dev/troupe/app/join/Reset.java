@@ -8,6 +8,7 @@ import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.node.adapter.NodeCgroup;
+import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.protocol.volume.KubeletLink;
@@ -85,6 +86,7 @@ public final class Reset {
         }
         LinuxStorage.release(layout.pods());
         KubeletLink.to(layout.pods()).remove();
+        new LogMountPoints(layout.pods()).release();
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
         if (Files.exists(containerd)) {
             ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));

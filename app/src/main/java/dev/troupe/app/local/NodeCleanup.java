@@ -6,6 +6,7 @@ import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
+import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
@@ -61,6 +62,7 @@ final class NodeCleanup {
                 new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).stopWithContainers();
             }
             LinuxStorage.release(directory.pods(node.name()));
+            new LogMountPoints(directory.pods(node.name())).release();
             EmbeddedPostgres.stopRunning(database());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot stop the remaining processes of " + node.name(), e);

@@ -2,7 +2,11 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.apiserver.ApiServerSettings;
+import dev.troupe.apiserver.node.KubeletReviews;
+import dev.troupe.apiserver.security.AccountTokens;
 import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.apiserver.security.BootstrapTokens;
+import dev.troupe.apiserver.security.Tokens;
 import dev.troupe.persistence.encryption.DerivedCipher;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ControlNodeCipher;
@@ -17,16 +21,31 @@ import java.time.InstantSource;
  *
  * @param cipher protects the stored keys that only control nodes may use
  */
-record AccessControl(RbacIndex roles, Authorizer authorizer, ControlNodeCipher cipher, ServiceAccountTokens accounts) {
+record AccessControl(
+        RbacIndex roles,
+        Authorizer authorizer,
+        ControlNodeCipher cipher,
+        ServiceAccountTokens accounts,
+        Tokens tokens) {
 
-    static AccessControl of(Config config, ChangeFeed feed, InstantSource clock) throws IOException {
+    /** @param users the tokens that others than the cluster issue */
+    static AccessControl of(Config config, Tokens users, ChangeFeed feed, InstantSource clock) throws IOException {
         RbacIndex roles = new RbacIndex(feed);
         ControlNodeCipher cipher = DerivedCipher.read(Path.of(config.getString("troupe.persistence.secrets-key-file")));
+        ServiceAccountTokens accounts = ServiceAccountTokens.of(issuer(config), feed, cipher, clock);
         return new AccessControl(
                 roles,
                 new Authorizer(ApiServerSettings.from(config).fullAccessGroups(), feed, roles),
                 cipher,
-                ServiceAccountTokens.of(issuer(config), feed, cipher, clock));
+                accounts,
+                new BootstrapTokens(feed, clock, issuer(config))
+                        .or(new AccountTokens(accounts.verifier()))
+                        .or(users));
+    }
+
+    /** Applies the API's tokens and roles to the node's own endpoint. */
+    KubeletReviews reviews(NodeConfig node) {
+        return KubeletReviews.local(node.name(), tokens, authorizer);
     }
 
     /** The issuer of service accounts' tokens, and the audience of the API server. */

@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apiserver.node.CertificateMetrics;
 import dev.troupe.node.remote.ControlPlaneClient;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pem;
@@ -54,6 +55,7 @@ final class CertificateRenewal {
                 .thenAccept(pem -> take(pem, request))
                 .handle((done, failure) -> {
                     if (failure != null) {
+                        CertificateMetrics.countFailedRenewal();
                         LOG.warn(
                                 "this node's certificate expires soon and cannot be renewed yet: {}",
                                 Failures.text(failure));

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
+import dev.troupe.apiserver.node.CertificateMetrics;
 import dev.troupe.apiserver.node.NodeAccessSettings;
 import dev.troupe.apiserver.node.NodeTrust;
 import dev.troupe.apiserver.security.Revocation;
@@ -146,6 +147,7 @@ record ControlCertificates(
         try {
             renewal.run();
         } catch (IOException | RuntimeException e) {
+            CertificateMetrics.countFailedRenewal();
             LOG.warn("cannot renew certificates: {}", Failures.text(e));
         }
     }

@@ -32,7 +32,12 @@ public final class NodeFolders {
             close(node.data().resolve("containerd"));
         }
         close(Path.of(config.getString("troupe.node.state-directory")));
-        close(Path.of(config.getString("troupe.node.log-directory")));
+        Path logs = Path.of(config.getString("troupe.node.log-directory"));
+        close(logs);
+        if (logs.startsWith(node.data())) {
+            // Log collectors mount it, and some run as another user in the group root. The folder above stays closed.
+            Files.setPosixFilePermissions(logs, PosixFilePermissions.fromString("rwxr-x---"));
+        }
         Path run = Path.of(config.getString("troupe.cluster.watchdog.pipe")).getParent();
         if (run != null && run.startsWith(OWN_RUN_FOLDERS)) {
             close(run);

@@ -5,6 +5,9 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.apiserver.node.KubeletReviews;
+import dev.troupe.apiserver.node.KubeletServer;
+import dev.troupe.apiserver.node.NodeTrust;
 import dev.troupe.app.TroupeVersion;
 import dev.troupe.app.client.NodeConditions;
 import dev.troupe.app.join.HostAddress;
@@ -45,6 +48,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -76,7 +81,8 @@ final class NodeRuntime {
             Optional<PodNetworking> network,
             IngressSettings ingress,
             ImageStore images,
-            ImageMounts imageVolumes) {
+            ImageMounts imageVolumes,
+            Supplier<Optional<Long>> runtimePid) {
         this.node = node;
         this.settings = settings;
         this.runtime = runtime;
@@ -84,7 +90,7 @@ final class NodeRuntime {
         this.ingress = ingress;
         this.images = images;
         this.imageVolumes = imageVolumes;
-        this.meter = new UsageMeter(settings, runtime);
+        this.meter = new UsageMeter(settings, runtime, runtimePid);
     }
 
     /** Creates the pod network and starts the container runtime, or adopts the running one. Blocks. */
@@ -99,7 +105,15 @@ final class NodeRuntime {
         if (node.runtime().equals("simulated")) {
             NoImages none = new NoImages(node.data());
             SimulatedRuntime simulated = new SimulatedRuntime(IpNetwork.parse(node.podSubnet()));
-            return new NodeRuntime(node, NodeAgentSettings.of(agent), simulated, Optional.empty(), ingress, none, none);
+            return new NodeRuntime(
+                    node,
+                    NodeAgentSettings.of(agent),
+                    simulated,
+                    Optional.empty(),
+                    ingress,
+                    none,
+                    none,
+                    Optional::empty);
         }
         try {
             ContainerdSettings containerd = ContainerdSettings.ofThisHost(
@@ -123,7 +137,8 @@ final class NodeRuntime {
                             ConfigValueFactory.fromAnyRef(
                                     LinuxStorage.sizeLimit().text())));
             ContainerdImages images = new ContainerdImages(containerd);
-            return new NodeRuntime(node, settings, runtime, Optional.of(network), ingress, images, images);
+            return new NodeRuntime(
+                    node, settings, runtime, Optional.of(network), ingress, images, images, process::pid);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the container runtime: " + Failures.text(e), e);
         }
@@ -212,8 +227,11 @@ final class NodeRuntime {
         return new AgentAccess(settings, runtime, feed, meter);
     }
 
-    ImageStore images() {
-        return images;
+    /** Starts to serve a kubelet's API. */
+    KubeletServer startEndpoint(NodeTrust link, KubeletReviews reviews, ChangeFeed feed, InstantSource clock)
+            throws InterruptedException, TimeoutException {
+        return StartStep.await(KubeletServer.start(node.address(), link, access(feed), images, reviews, feed, clock)
+                .toCompletableFuture());
     }
 
     private record NoImages(Path inbox) implements ImageStore, ImageMounts {

@@ -11,11 +11,10 @@ import dev.troupe.apiserver.admission.dynamic.HookTable;
 import dev.troupe.apiserver.admission.dynamic.TimeLimit;
 import dev.troupe.apiserver.node.KubeletServer;
 import dev.troupe.apiserver.oidc.AuthenticationFile;
-import dev.troupe.apiserver.security.AccountTokens;
-import dev.troupe.apiserver.security.BootstrapTokens;
 import dev.troupe.apiserver.security.Tokens;
 import dev.troupe.app.cluster.ApiVirtualIp;
 import dev.troupe.app.cluster.ClusterFormation;
+import dev.troupe.controller.CountingClient;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.DataDirectory;
@@ -41,13 +40,10 @@ import dev.troupe.serviceaccount.TokenRequests;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -55,7 +51,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -117,7 +112,7 @@ public final class NodeServer {
             return start(config, created::set);
         } catch (Exception | Error failure) {
             if (created.get() != null) {
-                awaitShutdown(created.get());
+                ControlNodeStop.awaitShutdown(created.get());
             }
             throw failure;
         }
@@ -141,7 +136,7 @@ public final class NodeServer {
         CompletableFuture<Controller.Context> context = new CompletableFuture<>();
         CompletableFuture<ResourceMetrics> metrics = new CompletableFuture<>();
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
-        AccessControl control = AccessControl.of(config, feed, clock);
+        AccessControl control = AccessControl.of(config, users, feed, clock);
         ObjectSharding entities = shard(system, kinds, ranges, control.roles(), context, metrics, lease, clock);
         QuotaCharges quotas = new QuotaCharges(system, clock);
         ObjectClient objects = objects(entities, control.accounts(), feed, kinds, quotas);
@@ -157,12 +152,12 @@ public final class NodeServer {
         createDefaults(objects, feed, ranges, joining, access, clock);
         member.admitOthers();
         NodeRuntime worker = StartStep.await(starting);
-        KubeletServer endpoint = endpoint(node, own, worker, feed, clock);
+        KubeletServer endpoint = worker.startEndpoint(own.link(), control.reviews(node), feed, clock);
         NodeAgentHandle agent = startAgent(system, worker, access, node, context.join(), lease);
         ApiServerPorts ports = new ApiServerPorts(
                 kinds,
                 own.pki(),
-                tokens(config, control.accounts(), users, feed, clock),
+                control.tokens(),
                 control.accounts().documents(),
                 objects,
                 feed,
@@ -177,26 +172,11 @@ public final class NodeServer {
                 control.cipher(),
                 clock);
         ApiServer api = serve(system, settings(config, node), ports, metrics);
-        stopWith(system, () -> stopped(api, endpoint), node.downFile(), member::leave);
+        ControlNodeStop.install(system, api, endpoint, node.downFile(), member::leave);
         certificates.keep(system, feed);
         ApiVirtualIp.start(system, shared, node.address(), lease, () -> api.drain(shared));
         services.founded().thenRun(() -> report(node, feed, agent));
         return new NodeServer(system, api.port());
-    }
-
-    /**
-     * Waits if the node is already shutting down, for example because the others have declared it dead during its start.
-     * Then the JVM ends with the exit code for this reason, and not as after a failed start.
-     */
-    private static void awaitShutdown(ActorSystem<?> system) throws InterruptedException {
-        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-        Optional<CoordinatedShutdown.Reason> reason = shutdown.getShutdownReason();
-        if (reason.isPresent()) {
-            shutdown.runAll(reason.get()).toCompletableFuture().join();
-            if (system.settings().config().getBoolean("pekko.coordinated-shutdown.exit-jvm")) {
-                new CountDownLatch(1).await(); // the JVM is exiting
-            }
-        }
     }
 
     /** The address that the control nodes share; removes it from this machine if an earlier run has left it there. */
@@ -293,21 +273,6 @@ public final class NodeServer {
                 api.getString("authentication-config"), api.getString("service-account-issuer"), clock);
     }
 
-    private static Tokens tokens(
-            Config config, ServiceAccountTokens accounts, Tokens users, ChangeFeed feed, InstantSource clock) {
-        Tokens own = new BootstrapTokens(feed, clock, AccessControl.issuer(config))
-                .or(new AccountTokens(accounts.verifier()));
-        return own.or(users);
-    }
-
-    private static KubeletServer endpoint(
-            NodeConfig node, ControlCertificates.Shown own, NodeRuntime worker, ChangeFeed feed, InstantSource clock)
-            throws InterruptedException, TimeoutException {
-        return StartStep.await(
-                KubeletServer.start(node.address(), own.link(), worker.access(feed), worker.images(), feed, clock)
-                        .toCompletableFuture());
-    }
-
     private static void report(NodeConfig node, ChangeFeed feed, NodeAgentHandle agent) {
         LOG.info(
                 "{} serves after {} ms",
@@ -331,16 +296,16 @@ public final class NodeServer {
     }
 
     /** What controllers write passes admission, as what clients write does. */
-    private static AdmissionChain admitted(
+    private static ObjectClient admitted(
             Config config, Kinds kinds, ObjectClient objects, ChangeFeed feed, HookTable hooks, InstantSource clock) {
-        return AdmissionChain.before(
+        return new CountingClient(AdmissionChain.before(
                 objects,
                 feed,
                 kinds,
                 ApiServerSettings.from(config).admission(),
                 hooks,
                 new TimeLimit(clock, false),
-                AuditAnnotations.NONE);
+                AuditAnnotations.NONE));
     }
 
     private static ObjectSharding shard(
@@ -364,32 +329,5 @@ public final class NodeServer {
                 Persistence.get(system).journal(),
                 lease,
                 clock);
-    }
-
-    private static CompletionStage<Done> stopped(ApiServer api, KubeletServer endpoint) {
-        return api.stop().thenCompose(stopped -> endpoint.stop()).thenApply(stopped -> Done.getInstance());
-    }
-
-    /**
-     * A node that stops alone hands over its shards. If all stop, there is no node to take them: the servers stop, and
-     * then the JVM. All acknowledged writes are in the database.
-     */
-    private static void stopWith(
-            ActorSystem<?> system, Supplier<CompletionStage<Done>> servers, Path downFile, Runnable leave) {
-        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-        shutdown.addTask(
-                CoordinatedShutdown.PhaseBeforeServiceUnbind(),
-                "whole-cluster",
-                () -> Files.exists(downFile)
-                        ? servers.get().thenApply(done -> end(leave))
-                        : CompletableFuture.completedFuture(Done.getInstance()));
-        shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "api-server", servers::get);
-    }
-
-    private static Done end(Runnable leave) {
-        leave.run();
-        LOG.info("the whole cluster stops");
-        Runtime.getRuntime().halt(0);
-        return Done.getInstance();
     }
 }

@@ -5,8 +5,10 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.apiserver.node.KubeletServer;
 import dev.troupe.apiserver.node.NodeAccessSettings;
 import dev.troupe.apiserver.node.NodeTrust;
+import dev.troupe.apiserver.node.RemoteReviews;
 import dev.troupe.app.cluster.NodeTlsContext;
 import dev.troupe.app.cluster.Watchdog;
+import dev.troupe.controller.CountingClient;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.node.remote.ControlPlaneClient;
 import dev.troupe.node.remote.RemoteFeed;
@@ -85,14 +87,13 @@ public final class WorkerServer {
                 "troupe",
                 config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));
         NodeTrust link = new NodeTrust(node.name(), certificates, authority, NodeAccessSettings.from(config));
-        KubeletServer endpoint = StartStep.await(
-                KubeletServer.start(node.address(), link, worker.access(feed), worker.images(), feed, clock)
-                        .toCompletableFuture());
+        KubeletServer endpoint =
+                worker.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
         stopWith(system, endpoint, renewals, control);
         new CertificateRenewal(node.name(), certificates, authority, control).keep(system, clock);
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
-        NodeAgentHandle agent =
-                StartStep.run(() -> worker.startAgent(system, control.objects(), feed, events, lease, clock));
+        NodeAgentHandle agent = StartStep.run(
+                () -> worker.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));
         LOG.info("{} is a worker of the control nodes {}", node.name(), config.getStringList("troupe.worker.servers"));
         ReadyFile.writeWhenReady(node, feed, agent);
         return new WorkerServer(system);

@@ -10,6 +10,7 @@ import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.apiserver.admission.AdmissionChain;
 import dev.troupe.apiserver.health.HealthChecks;
+import dev.troupe.apiserver.node.KubeletReviews;
 import dev.troupe.apiserver.node.KubeletServer;
 import dev.troupe.apiserver.node.NodeAccessSettings;
 import dev.troupe.apiserver.security.Authorizer;
@@ -109,6 +110,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
                         certificates(name).open().link(),
                         unused(NodeAccess.class),
                         unused(ImageStore.class),
+                        unused(KubeletReviews.class),
                         cluster,
                         clock)
                 .toCompletableFuture()

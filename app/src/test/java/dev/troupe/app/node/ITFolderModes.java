@@ -61,8 +61,9 @@ class ITFolderModes {
             Files.setPosixFilePermissions(folder.resolve(path), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
         NodeFolders.close(config("none", "worker"));
-        assertThat(List.of(mode("node"), mode("node/pods"), mode("node/logs"), mode("node/containerd")))
+        assertThat(List.of(mode("node"), mode("node/pods"), mode("node/containerd")))
                 .containsOnly("rwx------");
+        assertThat(mode("node/logs")).as("for collectors in the group root").isEqualTo("rwxr-x---");
     }
 
     @Test

@@ -7,16 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads whole lines from a log file that may grow. */
 final class LogFile implements AutoCloseable {
     private static final int BLOCK_BYTES = 64 * 1024;
-
-    /** How long a runtime may take to finish writing to the old file after a rotation. */
-    private static final long LATE_MILLIS = 1000;
 
     private final Object key;
     private final SeekableByteChannel channel;
@@ -30,59 +25,36 @@ final class LogFile implements AutoCloseable {
 
     /** The part of a log that is written; null if there is none. */
     static @Nullable LogFile newest(Path log) throws IOException {
-        return open(log, LogParts::newest);
-    }
-
-    /** The part that follows this one; null if there is none. */
-    @Nullable
-    LogFile next(Path log) throws IOException {
-        return open(log, parts -> parts.after(key));
-    }
-
-    private static @Nullable LogFile open(Path log, Function<LogParts, Optional<LogParts.Part>> choice)
-            throws IOException {
         while (true) {
-            LogParts.Part part = choice.apply(LogParts.of(log)).orElse(null);
-            if (part == null) {
-                return null;
-            }
-            try {
-                LogFile file = new LogFile(part);
-                if (LogParts.isAt(part)) {
-                    return file;
-                }
-                file.close();
-            } catch (NoSuchFileException e) {
-                // The file has just been moved: find its new path.
-                continue;
+            LogParts.Part part = LogParts.of(log).newest().orElse(null);
+            LogFile file = part == null ? null : open(part);
+            if (part == null || file != null) {
+                return file;
             }
         }
     }
 
-    /** The position of a file among the parts of its log. */
-    enum Place {
-        /** No part follows: further lines appear here. */
-        NEWEST,
-        /** A part follows, but the last lines of this one may still be missing. */
-        ENDING,
-        /** A part follows, and this one is complete. */
-        OVER
-    }
-
-    Place place(Path log) throws IOException {
-        LogParts parts = LogParts.of(log);
-        if (parts.after(key).isEmpty()) {
-            return Place.NEWEST;
-        }
+    /** Opens a part; null if it has just been moved or removed. */
+    static @Nullable LogFile open(LogParts.Part part) throws IOException {
         try {
-            Optional<LogParts.Part> here = parts.find(key);
-            long written = here.isEmpty()
-                    ? 0
-                    : Files.getLastModifiedTime(here.get().path()).toMillis();
-            return Math.abs(System.currentTimeMillis() - written) < LATE_MILLIS ? Place.ENDING : Place.OVER;
-        } catch (NoSuchFileException e) {
-            return Place.OVER; // The oldest parts are removed.
+            LogFile file = new LogFile(part);
+            if (LogParts.isAt(part)) {
+                return file;
+            }
+            file.close();
+            return null;
+        } catch (NoSuchFileException moved) {
+            return null;
         }
+    }
+
+    /** The file's identity, which no other file gets while this one is open. */
+    Object key() {
+        return key;
+    }
+
+    long size() throws IOException {
+        return channel.size();
     }
 
     /** The next line without its line feed; null if there is no further complete line yet. */

@@ -77,13 +77,8 @@ record LogParts(List<Part> parts) {
         return parts.stream().filter(part -> part.key().equals(key)).findFirst();
     }
 
-    /** The next part; the oldest one if the file does not exist any more. */
-    Optional<Part> after(Object key) {
-        for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i).key().equals(key)) {
-                return i + 1 < parts.size() ? Optional.of(parts.get(i + 1)) : Optional.empty();
-            }
-        }
-        return parts.isEmpty() ? Optional.empty() : Optional.of(parts.getFirst());
+    /** The parts that follow one of these. */
+    List<Part> after(Part part) {
+        return parts.subList(parts.indexOf(part) + 1, parts.size());
     }
 }

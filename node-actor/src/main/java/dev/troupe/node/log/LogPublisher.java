@@ -1,5 +1,6 @@
 package dev.troupe.node.log;
 
+import dev.troupe.api.Failures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes a log as chunks of text. Each subscriber gets its own virtual thread, which reads only as much as the
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
     private static final int CHUNK_BYTES = 32 * 1024;
     private static final long LOOK_MILLIS = 1000;
+    private static final long HOLD_MILLIS = 200;
+    private static final long MOST_HELD_BYTES = 512L << 20;
+    private static final Logger LOG = LoggerFactory.getLogger(LogPublisher.class);
 
     /** A demand that no log ever uses up. */
     private static final int UNBOUNDED = 1 << 29;
@@ -31,9 +37,16 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
     private final Path log;
     private final LogQuery query;
     private final BooleanSupplier running;
+    private final long mostHeldBytes;
 
     /** @param running whether the container may still write; called while the log is followed, may block briefly */
     public LogPublisher(Path log, LogQuery query, BooleanSupplier running) {
+        this(log, query, running, MOST_HELD_BYTES);
+    }
+
+    /** @param mostHeldBytes of deleted parts of the log; a follower that is further behind fails */
+    LogPublisher(Path log, LogQuery query, BooleanSupplier running, long mostHeldBytes) {
+        this.mostHeldBytes = mostHeldBytes;
         this.log = log;
         this.query = query;
         this.running = running;
@@ -54,6 +67,8 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
         private long bytesLeft = query.limitBytes() == null ? Long.MAX_VALUE : query.limitBytes();
         private boolean midLine;
         private boolean skipping;
+        private @Nullable FollowedLog followed;
+        private long heldAt = System.nanoTime();
 
         Reading(Flow.Subscriber<? super ByteBuffer> subscriber) {
             this.subscriber = subscriber;
@@ -93,6 +108,7 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
                 Thread.currentThread().interrupt();
             } catch (IOException | RuntimeException e) {
                 if (!cancelled.get()) {
+                    LOG.warn("a client does not get all of {}: {}", log, Failures.text(e));
                     subscriber.onError(e);
                 }
             }
@@ -122,33 +138,31 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
             }
             try (WatchService watch = folder.getFileSystem().newWatchService()) {
                 folder.register(watch, StandardWatchEventKinds.ENTRY_MODIFY, StandardWatchEventKinds.ENTRY_CREATE);
-                @Nullable LogFile file = open();
-                try {
-                    while (goesOn()) {
-                        // Check this first: the result applies to everything that is read afterwards.
-                        boolean mayWrite = running.getAsBoolean();
-                        if (file == null) {
-                            file = LogFile.newest(log);
-                        }
-                        LogFile.Place place = file == null ? LogFile.Place.NEWEST : file.place(log);
-                        if (file != null) {
-                            drain(file);
-                            flush();
-                        }
-                        if (file != null && place == LogFile.Place.OVER) {
-                            LogFile next = file.next(log);
-                            file.close();
-                            file = next;
-                        } else if (place == LogFile.Place.NEWEST && !mayWrite) {
-                            return;
-                        } else {
-                            await(watch);
-                        }
-                    }
+                try (FollowedLog parts = new FollowedLog(log, open(), mostHeldBytes)) {
+                    followed = parts;
+                    follow(parts, watch);
                 } finally {
-                    if (file != null) {
-                        file.close();
-                    }
+                    followed = null;
+                }
+            }
+        }
+
+        private void follow(FollowedLog parts, WatchService watch) throws IOException, InterruptedException {
+            while (goesOn()) {
+                // Check this first: the result applies to everything that is read afterwards.
+                boolean mayWrite = running.getAsBoolean();
+                FollowedLog.Place place = parts.look();
+                LogFile file = parts.current();
+                if (file != null) {
+                    drain(file);
+                    flush();
+                }
+                if (place == FollowedLog.Place.OVER) {
+                    parts.advance();
+                } else if (place == FollowedLog.Place.NEWEST && !mayWrite) {
+                    return;
+                } else {
+                    await(watch);
                 }
             }
         }
@@ -175,7 +189,7 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
             }
         }
 
-        private void add(CriLine line) throws InterruptedException {
+        private void add(CriLine line) throws IOException, InterruptedException {
             if (!midLine) {
                 skipping = query.since() != null && line.isBefore(query.since());
             }
@@ -199,13 +213,23 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
             bytesLeft -= length;
         }
 
-        private void flush() throws InterruptedException {
+        private void flush() throws IOException, InterruptedException {
             if (chunk.size() > 0) {
-                demand.acquire();
+                do {
+                    holdNewParts();
+                } while (!demand.tryAcquire(HOLD_MILLIS, TimeUnit.MILLISECONDS));
                 if (!cancelled.get()) {
                     subscriber.onNext(ByteBuffer.wrap(chunk.toByteArray()));
                 }
                 chunk.reset();
+            }
+        }
+
+        /** The rotation does not wait for a slow subscriber. */
+        private void holdNewParts() throws IOException {
+            if (followed != null && System.nanoTime() - heldAt > TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS)) {
+                followed.look();
+                heldAt = System.nanoTime();
             }
         }
     }

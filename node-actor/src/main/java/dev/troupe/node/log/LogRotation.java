@@ -63,7 +63,7 @@ public final class LogRotation {
     private void dropOldest(Path log) throws IOException {
         List<Path> moved = LogParts.moved(log);
         // The log itself and the part that it is about to become count too.
-        for (int i = 0; i <= moved.size() - (maxFiles - 1); i++) {
+        for (int i = 0; i <= moved.size() - Math.max(1, maxFiles - 1); i++) {
             Files.deleteIfExists(moved.get(i));
         }
     }

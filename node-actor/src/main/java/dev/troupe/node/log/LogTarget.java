@@ -2,12 +2,11 @@ package dev.troupe.node.log;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.node.plan.Pods;
-import io.fabric8.kubernetes.api.model.Container;
+import dev.troupe.protocol.pod.ContainerChoice;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The container instance whose log a client requests, from the pod's status. */
@@ -19,7 +18,7 @@ public record LogTarget(String container, String containerId) {
      * @throws ApiException with Kubernetes' message if there is no such log
      */
     public static LogTarget of(Pod pod, String name, boolean previous) {
-        String container = choose(pod, name);
+        String container = ContainerChoice.of(pod, name);
         String podName = pod.getMetadata().getName();
         ContainerStatus status = Pods.statusOf(pod, container);
         if (status == null) {
@@ -62,35 +61,6 @@ public record LogTarget(String container, String containerId) {
             case "ImagePullBackOff" -> "trying and failing to pull image";
             default -> reason;
         };
-    }
-
-    /**
-     * The container that a request names, or the only one.
-     *
-     * @throws ApiException if there is none of that name, or several and no name
-     */
-    public static String choose(Pod pod, String name) {
-        List<Container> containers = pod.getSpec().getContainers();
-        String podName = pod.getMetadata().getName();
-        if (name.isEmpty()) {
-            if (containers.size() == 1) {
-                return containers.getFirst().getName();
-            }
-            String message =
-                    "a container name must be specified for pod " + podName + ", choose one of: " + names(containers);
-            List<Container> init = pod.getSpec().getInitContainers();
-            throw ApiException.badRequest(
-                    init.isEmpty() ? message : message + " or one of the init containers: " + names(init));
-        }
-        if (Pods.container(pod, name).isEmpty()) {
-            throw ApiException.badRequest("container " + name + " is not valid for pod " + podName);
-        }
-        return name;
-    }
-
-    private static String names(List<Container> containers) {
-        return "["
-                + String.join(" ", containers.stream().map(Container::getName).toList()) + "]";
     }
 
     private static String terminatedId(@Nullable ContainerState state) {

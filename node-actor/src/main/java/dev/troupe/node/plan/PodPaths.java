@@ -44,6 +44,11 @@ public record PodPaths(Path state, Path logs) {
         return logs.resolve(namespace + "_" + name + "_" + uid);
     }
 
+    /** A link to the log of each instance, with the names of a kubelet's {@code /var/log/containers}. */
+    public Path logLinks() {
+        return state.resolve("log-links");
+    }
+
     /** An instance's log, relative to {@link #podLogs}. */
     public static String log(String container, int attempt) {
         return container + "/" + attempt + ".log";

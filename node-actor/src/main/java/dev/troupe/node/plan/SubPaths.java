@@ -23,8 +23,10 @@ public final class SubPaths {
         for (int i = 0; i < container.getVolumeMounts().size(); i++) {
             String volume = container.getVolumeMounts().get(i).getName();
             Path root = volumes.getOrDefault(volume, Path.of("/"));
-            Path path = root.relativize(config.mounts().get(i).hostPath()).normalize();
-            if (!path.toString().isEmpty()) {
+            Path source = config.mounts().get(i).hostPath();
+            Path path = root.relativize(source).normalize();
+            // The node's own log folders are no parts of the host's.
+            if (source.startsWith(root) && !path.toString().isEmpty()) {
                 parts.add(new VolumePart(podUid, container.getName(), i, volume, root, path));
             }
         }

@@ -112,7 +112,7 @@ final class ContainerSteps {
                             folders.prepare(
                                     pod, container.getName(), step.attempt(), HostsFile.content(pod, shown, node));
                             resizes.makeWay(pod);
-                            return config;
+                            return folders.showLogs(config);
                         },
                         blocking)
                 .thenCompose(config -> mountParts(pod, container, config, mounted))
@@ -163,6 +163,7 @@ final class ContainerSteps {
             events.normal(place, "Created", "Created container: " + config.name());
             return CompletableFuture.runAsync(() -> cgroups.createContainer(sandbox.cgroupParent(), id), blocking)
                     .thenCompose(_ -> runtime.startContainer(id))
+                    .thenRunAsync(() -> folders.linkLog(id, config), blocking)
                     .<Outcome>thenApply(done -> {
                         events.normal(place, "Started", "Started container " + config.name());
                         return new Outcome.Started(id, null, null);

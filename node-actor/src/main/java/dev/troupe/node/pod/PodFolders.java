@@ -1,6 +1,10 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.node.log.LogLinks;
+import dev.troupe.node.log.LogMountPoints;
+import dev.troupe.node.plan.CollectorPaths;
 import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.protocol.file.FileTrees;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -17,9 +21,11 @@ import java.util.stream.Stream;
 /** The files that the agent keeps for a pod beside its volumes. Every method blocks. */
 public final class PodFolders {
     private final PodPaths paths;
+    private final LogLinks links;
 
     public PodFolders(PodPaths paths) {
         this.paths = paths;
+        this.links = new LogLinks(paths);
     }
 
     /** Creates what an instance needs: its log folder, /etc/hosts and termination message file. */
@@ -44,6 +50,17 @@ public final class PodFolders {
         }
     }
 
+    /** The container with this node's logs where it expects a kubelet's. */
+    ContainerConfig showLogs(ContainerConfig config) {
+        LogMountPoints onHost = new LogMountPoints(paths.state());
+        return config.mounting(new CollectorPaths(paths).mounts(config.mounts(), onHost::claim));
+    }
+
+    /** Adds the link to the log of an instance that has started. */
+    void linkLog(String id, ContainerConfig config) {
+        links.add(new LogLinks.Instance(id, config.name(), config.attempt(), config.labels()));
+    }
+
     void prepareLogs(Pod pod) {
         try {
             Files.createDirectories(paths.podLogs(pod));
@@ -64,6 +81,7 @@ public final class PodFolders {
                     for (Path log : logs.filter(p -> p.getFileName().toString().endsWith("_" + uid))
                             .toList()) {
                         FileTrees.delete(log);
+                        links.remove(log);
                     }
                 }
             }
@@ -88,6 +106,7 @@ public final class PodFolders {
                     .toList()) {
                 Files.deleteIfExists(file);
             }
+            links.remove(log);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

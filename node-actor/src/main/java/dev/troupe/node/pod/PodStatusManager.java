@@ -35,6 +35,7 @@ final class PodStatusManager {
     /** After a failure: a newer object can be written at once. */
     private long outdated;
 
+    private final TerminationMetrics terminations = new TerminationMetrics();
     private boolean writing;
 
     /** Since when the pod has been known here; null when its start has been measured. */
@@ -58,6 +59,7 @@ final class PodStatusManager {
      */
     Decision decide(StoredObject object, JsonNode status, ObjectNode desired, boolean ending, Instant now) {
         measureStart(status, desired, now);
+        terminations.count(status, desired);
         if (writing) {
             return new Decision.Nothing();
         }

@@ -28,7 +28,7 @@ final class ProbeRunner {
     /** @param left the remaining wait: an object may specify more than a timer supports */
     private record Due(ProbeManager.Slot slot, Duration left) implements Message {}
 
-    private record Answered(ProbeManager.Slot slot, ProbeAnswer answer) implements Message {}
+    private record Answered(ProbeManager.Slot slot, ProbeAnswer answer, long nanos) implements Message {}
 
     ProbeRunner(
             ActorContext<PodWorker.Command> context,
@@ -59,8 +59,10 @@ final class ProbeRunner {
         switch (message) {
             case Due(var slot, var left) when left.isPositive() -> schedule(new ProbeManager.Due(slot, left));
             case Due due -> run(due.slot(), pod, seen);
-            case Answered(var slot, var answer) ->
+            case Answered(var slot, var answer, long nanos) -> {
+                ProbeMetrics.answered(pod, slot, answer, nanos);
                 probes.answered(pod, slot, answer, events).ifPresent(this::schedule);
+            }
         }
     }
 
@@ -69,10 +71,13 @@ final class ProbeRunner {
         Container container = Pods.container(pod, slot.container()).orElse(null);
         Probe probe = container == null ? null : slot.kind().of(container);
         if (container != null && probe != null) {
+            long begin = System.nanoTime();
             context.pipeToSelf(
                     services.prober().probe(probe, container, slot.instanceId(), address),
                     (answer, failure) -> new PodWorker.Probing(new Answered(
-                            slot, failure == null ? answer : new ProbeAnswer.Unknown(Failures.text(failure)))));
+                            slot,
+                            failure == null ? answer : new ProbeAnswer.Unknown(Failures.text(failure)),
+                            System.nanoTime() - begin)));
         }
     }
 }

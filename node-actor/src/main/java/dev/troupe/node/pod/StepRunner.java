@@ -4,6 +4,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.node.plan.CollectorPaths;
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.node.plan.ObservedPodState;
@@ -94,13 +95,15 @@ public final class StepRunner {
             String uid, @Nullable Pod pod, ObservedPodState observed, Map<String, Path> mounted, PodEvents events) {}
 
     CompletionStage<Outcome> run(PodAction step, Subject subject) {
+        long begin = System.nanoTime();
         CompletionStage<Outcome> stage;
         try {
             stage = begin(step, subject);
         } catch (RuntimeException e) {
             stage = CompletableFuture.failedFuture(e);
         }
-        return stage.exceptionally(failure -> failed(step, failure, subject));
+        return stage.exceptionally(failure -> failed(step, failure, subject))
+                .whenComplete((_, _) -> StepMetrics.ran(step, System.nanoTime() - begin));
     }
 
     private CompletionStage<Outcome> begin(PodAction step, Subject subject) {
@@ -112,11 +115,11 @@ public final class StepRunner {
             case PodAction.StopSandbox stop -> done(runtime.stopPodSandbox(stop.id()));
             case PodAction.RemoveSandbox remove -> done(runtime.removePodSandbox(remove.id()));
             case PodAction.MountVolumes mount ->
-                volumes.mount(pod(subject)).thenApply(paths -> {
+                volumes.mount(withRealVolumes(subject)).thenApply(paths -> {
                     VolumeMetrics.mounted(pod(subject), paths);
                     return new Outcome.Mounted(paths);
                 });
-            case PodAction.UpdateVolumes update -> done(volumes.update(pod(subject)));
+            case PodAction.UpdateVolumes update -> done(volumes.update(withRealVolumes(subject)));
             case PodAction.UnmountVolumes unmount -> {
                 VolumeMetrics.unmounted(subject.uid());
                 yield done(volumes.unmount(subject.uid()));
@@ -150,6 +153,7 @@ public final class StepRunner {
                     cgroups.remove(node.cgroupRoot(), subject.uid());
                     folders.remove(subject.uid());
                     exclusives.gone(subject.uid());
+                    ProbeMetrics.forget(subject.uid());
                 });
             case PodAction.DeleteObject delete -> deleteObject(pod(subject));
         };
@@ -268,6 +272,10 @@ public final class StepRunner {
 
     private static CompletionStage<Outcome> done(CompletionStage<Void> stage) {
         return stage.thenApply(done -> new Outcome.Done());
+    }
+
+    private Pod withRealVolumes(Subject subject) {
+        return new CollectorPaths(node.paths()).withRealVolumes(pod(subject));
     }
 
     private static Pod pod(Subject subject) {

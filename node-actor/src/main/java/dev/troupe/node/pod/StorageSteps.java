@@ -40,6 +40,7 @@ final class StorageSteps {
                 .thenApplyAsync(layers -> LocalStorage.excess(pod, usage(pod, layers, mounted)), blocking)
                 .thenApply(excess -> excess.<Outcome>map(message -> {
                             events.warning(PodWorkerState.Ended.EVICTED, message);
+                            EvictionMetrics.evictedForLimit();
                             return new Outcome.Evicted(message);
                         })
                         .orElseGet(Outcome.Done::new));

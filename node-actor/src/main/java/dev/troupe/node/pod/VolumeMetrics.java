@@ -10,23 +10,28 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The space of the volumes behind PersistentVolumeClaims that this node's pods use, with a kubelet's names. */
-final class VolumeMetrics {
+public final class VolumeMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeMetrics.class);
 
     /** File systems that may wait for a server that is gone, perhaps forever. */
     private static final Set<String> REMOTE = Set.of("nfs", "cifs", "smb", "ceph", "fuse", "9p");
 
     private static final Map<String, Map<Claim, Path>> BY_POD = new ConcurrentHashMap<>();
+
+    private static final Map<String, Map<String, Path>> FOLDERS = new ConcurrentHashMap<>();
 
     private record Claim(String namespace, String name) {}
 
@@ -77,6 +82,7 @@ final class VolumeMetrics {
                 claims.put(new Claim(pod.getMetadata().getNamespace(), claim), path);
             }
         }
+        FOLDERS.put(pod.getMetadata().getUid(), Map.copyOf(paths));
         if (!claims.isEmpty()) {
             BY_POD.put(pod.getMetadata().getUid(), claims);
         }
@@ -84,6 +90,38 @@ final class VolumeMetrics {
 
     static void unmounted(String podUid) {
         BY_POD.remove(podUid);
+        FOLDERS.remove(podUid);
+    }
+
+    /**
+     * A volume that can be measured without waiting for a server.
+     *
+     * @param claim empty for a folder that the node has made for the pod
+     */
+    public record Mounted(Volume volume, String claim, Path path) {}
+
+    /** The mounted volumes of a pod that belong to it or to a claim. */
+    public static List<Mounted> of(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        List<Mounted> found = new ArrayList<>();
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            Path path = FOLDERS.getOrDefault(uid, Map.of()).get(volume.getName());
+            boolean own = Stream.of(
+                            volume.getEmptyDir(),
+                            volume.getConfigMap(),
+                            volume.getSecret(),
+                            volume.getDownwardAPI(),
+                            volume.getProjected())
+                    .anyMatch(Objects::nonNull);
+            String claim = claim(pod.getMetadata().getName(), volume);
+            if (path != null
+                    && (own
+                            || (!claim.isEmpty()
+                                    && BY_POD.getOrDefault(uid, Map.of()).containsValue(path)))) {
+                found.add(new Mounted(volume, claim, path));
+            }
+        }
+        return found;
     }
 
     private static String claim(String pod, Volume volume) {

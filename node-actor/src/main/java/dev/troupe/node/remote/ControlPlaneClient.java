@@ -1,5 +1,6 @@
 package dev.troupe.node.remote;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -99,19 +100,28 @@ public final class ControlPlaneClient implements AutoCloseable {
      * @param certificateRequest PKCS#10 in PEM
      */
     public CompletableFuture<String> certify(String certificateRequest) {
+        return create(
+                        GatewayPaths.of(node, GatewayPaths.CERTIFICATE),
+                        Json.object().put("certificateRequest", certificateRequest))
+                .thenApply(answer -> Json.text(answer, "certificate"));
+    }
+
+    /** Posts what is not stored, such as a review, and completes with the response. Fails with an ApiException. */
+    public CompletableFuture<JsonNode> create(String path, JsonNode body) {
         try {
             ControlNodeConnection server = server();
-            HttpRequest request = server.request(GatewayPaths.of(node, GatewayPaths.CERTIFICATE))
+            HttpRequest request = server.request(path)
                     .timeout(HEAD_TIMEOUT)
-                    .POST(BodyPublishers.ofByteArray(
-                            Json.write(Json.object().put("certificateRequest", certificateRequest))))
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofByteArray(Json.write(body)))
                     .build();
             return server.send(request)
+                    .orTimeout(HEAD_TIMEOUT.multipliedBy(2).toMillis(), TimeUnit.MILLISECONDS)
                     .thenApply(response -> {
                         if (response.statusCode() != CREATED) {
                             throw StatusErrors.of(response);
                         }
-                        return Json.text(Json.read(response.body()), "certificate");
+                        return Json.read(response.body());
                     })
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(StatusErrors.of(failure)));
         } catch (ApiException unreachable) {

@@ -1,5 +1,6 @@
 package dev.troupe.node.usage;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,16 @@ public final class ControlGroupReader {
         }
     }
 
+    /** The id of one process in a group; empty if there is none. */
+    Optional<String> anyProcess(String group) {
+        Path folder = (unified ? mount : mount.resolve("memory")).resolve(group.substring(1));
+        try (BufferedReader lines = Files.newBufferedReader(folder.resolve("cgroup.procs"))) {
+            return Optional.ofNullable(lines.readLine());
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+    }
+
     private static Counters readUnified(Path group, Instant now) throws IOException {
         Fields cpu = Fields.read(group.resolve("cpu.stat"));
         Fields memory = Fields.read(group.resolve("memory.stat"));
@@ -71,7 +82,10 @@ public final class ControlGroupReader {
                 Files.exists(swap) ? number(swap) : 0,
                 cpu.get("nr_periods"),
                 cpu.get("nr_throttled"),
-                cpu.get("throttled_usec") * NANOS_PER_MICRO);
+                cpu.get("throttled_usec") * NANOS_PER_MICRO,
+                memory.get("pgfault"),
+                memory.get("pgmajfault"),
+                limit(group.resolve("memory.max")));
         return new Counters(
                 now,
                 cpu.get("usage_usec") * NANOS_PER_MICRO,
@@ -92,12 +106,21 @@ public final class ControlGroupReader {
                 memory.get("total_swap"),
                 cpu.get("nr_periods"),
                 cpu.get("nr_throttled"),
-                cpu.get("throttled_time"));
+                cpu.get("throttled_time"),
+                memory.get("total_pgfault"),
+                memory.get("total_pgmajfault"),
+                limit(folder.resolve("memory.limit_in_bytes")));
         return new Counters(
                 now,
                 number(mount.resolve("cpuacct").resolve(group).resolve("cpuacct.usage")),
                 Math.max(0, usage - memory.get("total_inactive_file")),
                 details);
+    }
+
+    /** 0 for none, which v2 shows as a word and v1 as a huge number. */
+    private static long limit(Path file) throws IOException {
+        String text = Files.exists(file) ? Files.readString(file).strip() : "max";
+        return text.equals("max") || Long.parseLong(text) > Long.MAX_VALUE / 2 ? 0 : Long.parseLong(text);
     }
 
     private static long number(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package dev.troupe.node.usage;
 
+import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.ResourceUsage;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What was read at one time.
  *
  * @param cpuNanos processor time since the start
- * @param details only from control groups
+ * @param details not from the runtime
  */
 record Counters(Instant at, long cpuNanos, long workingSetBytes, Details details) {
     /** Two readings that are closer give no useful rate. */
@@ -23,12 +24,13 @@ record Counters(Instant at, long cpuNanos, long workingSetBytes, Details details
     }
 
     /**
-     * What only metrics contain.
+     * What only metrics and the summary contain.
      *
      * @param usedBytes memory with all file pages
      * @param rssBytes memory that belongs to no file
      * @param periods how many times the group got processor time by its limit
      * @param throttledPeriods how many of these ended early, because the limit was reached
+     * @param limitBytes of memory; 0 for none
      */
     record Details(
             long usedBytes,
@@ -37,8 +39,21 @@ record Counters(Instant at, long cpuNanos, long workingSetBytes, Details details
             long swapBytes,
             long periods,
             long throttledPeriods,
-            long throttledNanos) {
-        static final Details NONE = new Details(0, 0, 0, 0, 0, 0, 0);
+            long throttledNanos,
+            long pageFaults,
+            long majorPageFaults,
+            long limitBytes) {
+        static final Details NONE = new Details(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
+
+    NodeStats.Memory memory() {
+        return new NodeStats.Memory(
+                details.limitBytes == 0 ? null : Math.max(0, details.limitBytes - workingSetBytes),
+                Math.max(details.usedBytes, workingSetBytes),
+                details.rssBytes,
+                details.pageFaults,
+                details.majorPageFaults,
+                details.swapBytes);
     }
 
     /** The usage since an earlier reading; null if the two do not fit together. */

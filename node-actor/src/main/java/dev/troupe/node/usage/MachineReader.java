@@ -1,14 +1,18 @@
 package dev.troupe.node.usage;
 
+import dev.troupe.protocol.metrics.NodeStats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads what all processes of the machine use, from /proc. Blocks briefly. */
+/** Reads what the machine and single processes use, from /proc. Blocks briefly. */
 public final class MachineReader {
     /** The kernel's unit for processor time in /proc, the same on every architecture that Java supports. */
     private static final long NANOS_PER_TICK = 10_000_000;
@@ -17,6 +21,14 @@ public final class MachineReader {
 
     /** The columns of /proc/stat with time in which a processor works for this machine: all but idle, iowait, guests. */
     private static final int[] BUSY = {1, 2, 3, 6, 7};
+
+    /** Columns of /proc/PID/stat after the program's name. The kernel's time follows the user's. */
+    private static final int MINOR_FAULTS = 7;
+
+    private static final int MAJOR_FAULTS = 9;
+    private static final int USER_TICKS = 11;
+    private static final int LOADAVG_PROCESSES = 4;
+    private static final Pattern FIELD = Pattern.compile("([^:\\s]+):?\\s+(\\d{1,18})\\b");
 
     private final Path proc;
 
@@ -36,21 +48,78 @@ public final class MachineReader {
             for (int column : BUSY) {
                 ticks += Long.parseLong(columns[column]);
             }
-            return Optional.of(new Counters(now, ticks * NANOS_PER_TICK, workingSetBytes()));
+            Map<String, Long> memory = fields(proc.resolve("meminfo"));
+            Map<String, Long> events = fields(proc.resolve("vmstat"));
+            long total = bytes(memory, "MemTotal");
+            long used = total - bytes(memory, "MemFree");
+            Counters.Details details = new Counters.Details(
+                    used,
+                    bytes(memory, "AnonPages"),
+                    bytes(memory, "Cached"),
+                    bytes(memory, "SwapTotal") - bytes(memory, "SwapFree"),
+                    0,
+                    0,
+                    0,
+                    events.getOrDefault("pgfault", 0L),
+                    events.getOrDefault("pgmajfault", 0L),
+                    total);
+            long workingSet = Math.max(0, used - bytes(memory, "Inactive(file)"));
+            return Optional.of(new Counters(now, ticks * NANOS_PER_TICK, workingSet, details));
         } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
             return Optional.empty();
         }
     }
 
-    private long workingSetBytes() throws IOException {
-        Map<String, Long> kibibytes = new HashMap<>();
-        for (String line : Files.readAllLines(proc.resolve("meminfo"))) {
-            String[] parts = line.split(":? +");
-            if (parts.length > 1) {
-                kibibytes.put(parts[0], Long.parseLong(parts[1]));
+    /** The counters of one process; empty if it has ended. */
+    Optional<Counters> readProcess(long pid, Instant now) {
+        Path folder = proc.resolve(Long.toString(pid));
+        try {
+            String stat = Files.readString(folder.resolve("stat"));
+            String[] columns = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+            long ticks = Long.parseLong(columns[USER_TICKS]) + Long.parseLong(columns[USER_TICKS + 1]);
+            long major = Long.parseLong(columns[MAJOR_FAULTS]);
+            Map<String, Long> memory = fields(folder.resolve("status"));
+            Counters.Details details = new Counters.Details(
+                    bytes(memory, "VmRSS"),
+                    bytes(memory, "RssAnon"),
+                    bytes(memory, "RssFile"),
+                    bytes(memory, "VmSwap"),
+                    0,
+                    0,
+                    0,
+                    Long.parseLong(columns[MINOR_FAULTS]) + major,
+                    major,
+                    0);
+            return Optional.of(new Counters(now, ticks * NANOS_PER_TICK, details.usedBytes(), details));
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+    }
+
+    Instant bootTime() throws IOException {
+        return Instant.ofEpochSecond(fields(proc.resolve("stat")).getOrDefault("btime", 0L));
+    }
+
+    NodeStats.Rlimit processes() throws IOException {
+        String present = Files.readString(proc.resolve("loadavg")).split("[ /]")[LOADAVG_PROCESSES];
+        // The kernel returns this number only to a read that is large enough for all digits.
+        String most = Files.readAllLines(proc.resolve("sys/kernel/pid_max")).getFirst();
+        return new NodeStats.Rlimit(Long.parseLong(most), Long.parseLong(present));
+    }
+
+    /** The lines of a file that begin with a name and a number; none if it is missing. */
+    private static Map<String, Long> fields(Path file) throws IOException {
+        Map<String, Long> values = new HashMap<>();
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            Matcher field = FIELD.matcher(line);
+            if (field.lookingAt()) {
+                values.put(field.group(1), Long.parseLong(field.group(2)));
             }
         }
-        long used = kibibytes.getOrDefault("MemTotal", 0L) - kibibytes.getOrDefault("MemFree", 0L);
-        return Math.max(0, used - kibibytes.getOrDefault("Inactive(file)", 0L)) * KIBI;
+        return values;
+    }
+
+    private static long bytes(Map<String, Long> kibibytes, String name) {
+        return kibibytes.getOrDefault(name, 0L) * KIBI;
     }
 }

@@ -10,10 +10,12 @@ import dev.troupe.node.port.ContainerStats;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.metrics.ContainerUsage;
+import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
 import dev.troupe.protocol.object.StoredObject;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +24,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,15 +52,34 @@ public final class UsageMeter {
     private final ContainerRuntime runtime;
     private final ControlGroupReader groups;
     private final MachineReader machine;
+    private final StatsReader details;
+    private final DiskMeter disks;
+    private volatile @Nullable NodeStats stats;
     private Map<String, Counters> before = Map.of();
     private @Nullable Counters machineBefore;
     private volatile @Nullable NodeUsage latest;
 
     public UsageMeter(NodeAgentSettings settings, ContainerRuntime runtime) {
+        this(settings, runtime, Optional::empty);
+    }
+
+    /** @param runtimePid the id of the runtime's process, if it has one */
+    public UsageMeter(NodeAgentSettings settings, ContainerRuntime runtime, Supplier<Optional<Long>> runtimePid) {
         this.settings = settings;
         this.runtime = runtime;
         this.groups = new ControlGroupReader(settings.cgroupMount());
         this.machine = new MachineReader(Path.of("/proc"));
+        this.details = new StatsReader(
+                settings.cgroupRoot(), groups, machine, () -> runtimePid.get().flatMap(ProcessHandle::of));
+        this.disks = new DiskMeter(settings, runtime);
+    }
+
+    /** The details of the latest measurement; empty before the first. */
+    public CompletionStage<Optional<NodeStats>> stats(ChangeFeed feed, boolean withDisks) {
+        NodeStats known = stats;
+        return known != null && withDisks
+                ? disks.complete(known, feed).thenApply(Optional::of)
+                : CompletableFuture.completedFuture(Optional.ofNullable(known));
     }
 
     /** The latest usage; empty until the second measurement. */
@@ -83,11 +107,24 @@ public final class UsageMeter {
         running.forEach((pod, containers) -> usage(pod, containers, counters).ifPresent(usages::add));
         Counters whole = machine.read(now).orElse(null);
         ResourceUsage usage = whole == null || machineBefore == null ? null : whole.since(machineBefore);
+        if (whole != null) {
+            readDetails(whole, running, counters);
+        }
         if (usage != null) {
             latest = new NodeUsage(settings.name(), usage, usages);
         }
         before = counters;
         machineBefore = whole;
+    }
+
+    /** Autoscalers need the usage even if its details cannot be read. */
+    private void readDetails(
+            Counters whole, Map<StoredObject, List<RunningContainer>> running, Map<String, Counters> counters) {
+        try {
+            stats = details.read(whole, running, counters);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot read the details of this node's usage: {}", Failures.text(e), e);
+        }
     }
 
     private Map<String, Counters> read(Iterable<List<RunningContainer>> running, Instant now) {
@@ -102,9 +139,9 @@ public final class UsageMeter {
             }
         }
         if (unknown) {
-            for (ContainerStats stats : runtimeStats()) {
+            for (ContainerStats told : runtimeStats()) {
                 counters.putIfAbsent(
-                        stats.id(), new Counters(stats.at(), stats.cpuUsageNanos(), stats.memoryWorkingSetBytes()));
+                        told.id(), new Counters(told.at(), told.cpuUsageNanos(), told.memoryWorkingSetBytes()));
             }
         }
         return counters;

@@ -1,6 +1,7 @@
 package dev.troupe.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -11,9 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,11 +39,15 @@ class LogPublisherTest {
 
     /** Writes lines, one second apart from 00:00:01 on. */
     private void lines(int from, int to) throws IOException {
+        write(text(from, to));
+    }
+
+    private static String text(int from, int to) {
         StringBuilder text = new StringBuilder();
         for (int i = from; i <= to; i++) {
             text.append(String.format("2026-01-01T00:%02d:%02d.123456789Z stdout F line %d%n", i / 60, i % 60, i));
         }
-        write(text.toString());
+        return text.toString();
     }
 
     private static final class Reader implements Flow.Subscriber<ByteBuffer> {
@@ -191,12 +198,9 @@ class LogPublisherTest {
         for (int part = 1; part <= 3; part++) {
             Path moved = folder.resolve("0.log.20260101-00000" + part);
             Files.move(log(), moved);
+            Files.writeString(moved, text(part * 1000 + 1, part * 1000 + 50), StandardOpenOption.APPEND);
             lines(part * 1000 + 101, part * 1000 + 1000);
-            String newer = Files.readString(log());
-            Files.delete(log());
-            lines(part * 1000 + 1, part * 1000 + 100);
-            Files.writeString(moved, Files.readString(log()), StandardOpenOption.APPEND);
-            Files.writeString(log(), newer);
+            Files.writeString(moved, text(part * 1000 + 51, part * 1000 + 100), StandardOpenOption.APPEND);
         }
         Flow.Subscription subscription = reader.subscription;
         if (subscription != null) {
@@ -207,6 +211,69 @@ class LogPublisherTest {
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, 4000)
                         .mapToObj(i -> "line " + i)
                         .toList());
+    }
+
+    /** Follows the log with a subscriber that takes the first line and then nothing, while a second one waits. */
+    private Reader stalled(long mostHeldBytes) throws IOException {
+        lines(1, 1);
+        Reader reader = new Reader(1);
+        new LogPublisher(log(), FOLLOW, () -> true, mostHeldBytes).subscribe(reader);
+        await().until(() -> reader.text.length() > 0);
+        lines(2, 2);
+        return reader;
+    }
+
+    /** Rotates the log and deletes all older parts, as soon as the follower has opened the new file. */
+    private void rotate(int line) throws IOException {
+        Path moved = Files.move(log(), folder.resolve("0.log.2026010" + line));
+        lines(line, line);
+        await().until(() -> isOpen(log()));
+        Files.delete(moved);
+    }
+
+    private static boolean isOpen(Path file) throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            return descriptors.anyMatch(descriptor -> {
+                try {
+                    return Files.isSameFile(descriptor, file);
+                } catch (IOException closed) {
+                    return false;
+                }
+            });
+        }
+    }
+
+    @Test
+    void holdsDeletedPartsForASlowFollower() throws IOException {
+        Reader reader = stalled(Long.MAX_VALUE);
+        for (int line = 3; line <= 6; line++) {
+            rotate(line);
+        }
+        Flow.Subscription subscription = Objects.requireNonNull(reader.subscription);
+        subscription.request(Long.MAX_VALUE);
+        await().until(() -> reader.text.toString().endsWith("line 6\n"));
+        assertThat(reader.text).hasToString("line 1\nline 2\nline 3\nline 4\nline 5\nline 6\n");
+        subscription.cancel();
+    }
+
+    @Test
+    void failsAndFreesTheDiskWhenAFollowerIsTooFarBehind() throws IOException {
+        Reader reader = stalled(10);
+        rotate(3);
+        await().until(() -> reader.failure != null);
+        assertThat(reader.failure).hasMessageStartingWith("the client reads too slowly");
+        assertThat(isOpen(log())).isFalse();
+    }
+
+    @Test
+    void failsRatherThanSkipPartsThatItHasNotSeen() throws IOException {
+        lines(1, 1);
+        try (FollowedLog parts = new FollowedLog(log(), LogFile.newest(log()), Long.MAX_VALUE)) {
+            Files.delete(log());
+            assertThat(parts.look()).as("the container is removed").isEqualTo(FollowedLog.Place.NEWEST);
+            lines(9, 9);
+            assertThatThrownBy(parts::look).hasMessageContaining("lines may be missing");
+        }
     }
 
     @Test

@@ -31,8 +31,7 @@ class LogTargetTest {
                 .isInstanceOf(ApiException.class)
                 .hasMessage("a container name must be specified for pod p, choose one of: [a b]");
         assertThatThrownBy(() -> LogTarget.of(pod(two + ",\"initContainers\":[{\"name\":\"i\"}]", ""), "", false))
-                .hasMessage("a container name must be specified for pod p, choose one of: [a b] or one of the init"
-                        + " containers: [i]");
+                .hasMessage("a container name must be specified for pod p, choose one of: [i a b]");
     }
 
     @Test

@@ -1,12 +1,16 @@
 package dev.troupe.protocol.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -30,6 +34,34 @@ public interface NodeAccess {
     /** What the node and its pods use; fails with 503 while the node has not measured it. */
     default CompletionStage<NodeUsage> usage() {
         return CompletableFuture.failedFuture(ApiException.unavailable("the node has not measured its usage", 0));
+    }
+
+    /** Details of the usage; empty while the node has not measured them. Measuring disks takes some seconds at most. */
+    default CompletionStage<Optional<NodeStats>> stats(boolean withDisks) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** A PodList with the names and containers of the pods that the runtime runs, whatever the API says. */
+    default CompletionStage<JsonNode> runningPods() {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
+    }
+
+    /** The node's settings, as a kubelet shows them at {@code /configz}. */
+    default CompletionStage<JsonNode> configuration() {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
+    }
+
+    /** What is at this path below {@code /var/log}; fails with 404 if it is missing or leads elsewhere. */
+    default CompletionStage<LogEntry> logEntry(List<String> path) {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
+    }
+
+    /** A file or a folder with logs. */
+    sealed interface LogEntry {
+        record File(Path path) implements LogEntry {}
+
+        /** @param names sorted; those of folders end with a slash */
+        record Folder(List<String> names) implements LogEntry {}
     }
 
     /** A request for a stream. */

@@ -1,0 +1,55 @@
+package dev.troupe.controller;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.object.WriteResponse;
+import io.prometheus.metrics.core.metrics.Counter;
+import java.util.concurrent.CompletionStage;
+
+/** Counts the requests of Troupe's own components as client-go does, with the codes and methods that HTTP would have. */
+public final class CountingClient implements ObjectClient {
+    private static final Counter REQUESTS = Counter.builder()
+            .name("rest_client_requests_total")
+            .help("Requests of controllers and of the node's agent to the API.")
+            .labelNames("code", "method")
+            .withoutExemplars()
+            .register();
+    private static final String OK = "200";
+
+    private final ObjectClient objects;
+
+    public CountingClient(ObjectClient objects) {
+        this.objects = objects;
+    }
+
+    @Override
+    public CompletionStage<StoredObject> get(ResourceKey key) {
+        return count(objects.get(key), "GET", OK);
+    }
+
+    @Override
+    public CompletionStage<WriteResponse> write(WriteRequest request) {
+        CompletionStage<WriteResponse> response = objects.write(request);
+        return switch (request) {
+            case WriteRequest.Create _ -> count(response, "POST", "201");
+            case WriteRequest.Update _ -> count(response, "PUT", OK);
+            case WriteRequest.Patch _ -> count(response, "PATCH", OK);
+            case WriteRequest.Delete _ -> count(response, "DELETE", OK);
+        };
+    }
+
+    /** Returns the same stage, so that its failure is not wrapped. */
+    private static <T> CompletionStage<T> count(CompletionStage<T> response, String method, String success) {
+        response.whenComplete((_, failure) -> REQUESTS.labelValues(failure == null ? success : code(failure), method)
+                .inc());
+        return response;
+    }
+
+    private static String code(Throwable failure) {
+        return Failures.cause(failure) instanceof ApiException refusal ? Integer.toString(refusal.code()) : "<error>";
+    }
+}

@@ -1,0 +1,89 @@
+package dev.troupe.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.quantity.Quantity;
+import dev.troupe.node.plan.DiskThresholds;
+import dev.troupe.node.plan.StorageSettings;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+
+/** The settings of an agent that a kubelet has too, in the format of its {@code /configz}. */
+final class KubeletConfiguration {
+    private static final double PERCENT = 100;
+
+    private KubeletConfiguration() {}
+
+    static JsonNode of(NodeAgentSettings settings) {
+        ObjectNode page = Json.object();
+        ObjectNode config = page.putObject("kubeletconfig")
+                .put("apiVersion", "kubelet.config.k8s.io/v1beta1")
+                .put("kind", "KubeletConfiguration")
+                .put("enableServer", true)
+                .put("address", settings.addresses().getFirst())
+                .put("port", settings.endpointPort())
+                .put("readOnlyPort", 0)
+                .put("rotateCertificates", true)
+                .put("enableSystemLogHandler", true)
+                .put("enableSystemLogQuery", false)
+                .put("clusterDomain", settings.clusterDomain())
+                .put("resolvConf", settings.resolvConf().toString())
+                .put("cgroupDriver", "cgroupfs")
+                .put("cgroupRoot", settings.cgroupRoot())
+                .put("maxPods", settings.maxPods())
+                .put("podPidsLimit", settings.confinement().podPidsLimit())
+                .put("seccompDefault", settings.confinement().seccomp())
+                .put("podLogsDir", settings.paths().logs().toString())
+                .put(
+                        "containerLogMaxSize",
+                        Quantity.ofBytes(settings.logMaxBytes()).toString())
+                .put("containerLogMaxFiles", settings.logMaxFiles())
+                .put("shutdownGracePeriod", text(settings.shutdown().total()))
+                .put("shutdownGracePeriodCriticalPods", text(settings.shutdown().critical()));
+        settings.clusterDns().forEach(config.putArray("clusterDNS")::add);
+        settings.singleProcessOomKill().ifPresent(single -> config.put("singleProcessOOMKill", single));
+        ObjectNode authentication = config.putObject("authentication");
+        authentication.putObject("anonymous").put("enabled", false);
+        authentication.putObject("webhook").put("enabled", true);
+        config.putObject("authorization").put("mode", "Webhook");
+        config.putObject("systemReserved")
+                .put("cpu", settings.reservedMilliCpu() + "m")
+                .put("memory", Quantity.ofBytes(settings.reservedMemoryBytes()).toString())
+                .put(
+                        "ephemeral-storage",
+                        Quantity.ofBytes(settings.reservedDiskBytes()).toString());
+        storage(config, settings.storage());
+        return page;
+    }
+
+    private static void storage(ObjectNode config, StorageSettings storage) {
+        config.put("imageGCHighThresholdPercent", storage.images().highPercent())
+                .put("imageGCLowThresholdPercent", storage.images().lowPercent())
+                .put("imageMinimumGCAge", text(storage.images().minimumAge()))
+                .put("imageMaximumGCAge", text(storage.images().maximumAge()))
+                .put("nodeStatusMaxImages", storage.mostImagesTold())
+                .put("evictionPressureTransitionPeriod", text(storage.pressureTransition()))
+                .putObject("evictionHard")
+                .put("memory.available", text(storage.memory()))
+                .put("pid.available", text(storage.pids()))
+                .put("nodefs.available", text(storage.thresholds().nodeBytes()))
+                .put("nodefs.inodesFree", text(storage.thresholds().nodeInodes()))
+                .put("imagefs.available", text(storage.thresholds().imageBytes()))
+                .put("imagefs.inodesFree", text(storage.thresholds().imageInodes()));
+    }
+
+    private static String text(DiskThresholds.Least least) {
+        return least.amount() > 0
+                ? Quantity.ofBytes(least.amount()).toString()
+                : new BigDecimal(least.part() * PERCENT, MathContext.DECIMAL32)
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + '%';
+    }
+
+    private static String text(Duration duration) {
+        return duration.toSeconds() + "s";
+    }
+}
