@@ -32,6 +32,7 @@
     <module>vxlan-net</module>
     <module>app</module>
     <module>chaos</module>
+    <module>jvm-clients</module>
     <module>multi-jvm-tests</module>
     <module>benchmarks</module>
   </modules>

@@ -2,8 +2,10 @@ package dev.troupe.app.rules;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -122,6 +124,22 @@ class ArchitectureTest {
                     .allowEmptyShould(true)
                     .check(ProductClasses.ALL);
         });
+    }
+
+    /** The libraries of jvm-clients need other versions of Vert.x, Pekko and protobuf than Troupe. */
+    @Test
+    void theClientsUnderTestStayApart() {
+        assertThat(Path.of("../jvm-clients/pom.xml"))
+                .content()
+                .doesNotContain("<parent>")
+                .containsOnlyOnce("<groupId>dev.troupe</groupId>");
+        assertThat(List.of(
+                        "dev/troupe/clients/ClientTour.class",
+                        "io/fabric8/kubernetes/client/KubernetesClient.class",
+                        "io/kubernetes/client/Exec.class",
+                        "org/apache/pekko/management/cluster/bootstrap/ClusterBootstrap.class"))
+                .allSatisfy(
+                        file -> assertThat(ClassLoader.getSystemResource(file)).isNull());
     }
 
     @Test
