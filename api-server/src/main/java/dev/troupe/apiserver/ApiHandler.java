@@ -298,6 +298,7 @@ final class ApiHandler {
                 request.getHeader(HttpHeaders.ACCEPT),
                 request.getHeader(HttpHeaders.CONTENT_TYPE),
                 request.getHeader(HttpHeaders.USER_AGENT));
-        return new ApiRequest(info, resource, exchange.query(), caller, headers, exchange.origin(), body);
+        return new ApiRequest(
+                info, resource, exchange.query(), caller, headers, exchange.origin(), body, exchange::warnOfBody);
     }
 }

@@ -159,7 +159,7 @@ final class Wiring {
                 .put("", "list", lists)
                 .put("", "watch", new WatchVerb(services, watches))
                 .put("", "create", new CreateVerb(services))
-                .put("", "update", new UpdateVerb(services))
+                .put("", "update", new UpdateVerb(services, authorizer))
                 .put("", "patch", new PatchVerb(services, authorizer))
                 .put("", "delete", new DeleteVerb(services))
                 .put("", "deletecollection", new DeleteCollectionVerb(services, lists));
@@ -168,13 +168,13 @@ final class Wiring {
     private void addSubresources() {
         for (String part : List.of("status", "approval", "ephemeralcontainers", "resize")) {
             verbs.put(part, "get", new GetVerb(services))
-                    .put(part, "update", new UpdateVerb(services))
+                    .put(part, "update", new UpdateVerb(services, authorizer))
                     .put(part, "patch", new PatchVerb(services, authorizer));
         }
         for (String verb : List.of("get", "update", "patch")) {
             verbs.put("scale", verb, new ScaleVerb(services));
         }
-        verbs.put("finalize", "update", new UpdateVerb(services));
+        verbs.put("finalize", "update", new UpdateVerb(services, authorizer));
         verbs.put("token", "create", new TokenVerb(services));
         verbs.put("binding", "create", BindingVerb.binding(services));
         verbs.put("eviction", "create", BindingVerb.eviction(services));

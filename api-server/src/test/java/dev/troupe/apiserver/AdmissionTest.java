@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.Admission;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.Builders;
 import java.net.http.HttpResponse;
@@ -100,6 +102,7 @@ final class AdmissionTest {
         } finally {
             server.delete(CLASSES + "/usual");
         }
+        appliedByAnEarlierVersion("usual");
         JsonNode kept = appliedTo(PODS + "/usual", pod("usual", "")).path("spec");
         assertThat(kept.path("priority").asInt()).as("of a pod that is there").isEqualTo(3);
         assertForbidden(
@@ -170,7 +173,25 @@ final class AdmissionTest {
         // The in-memory cluster does not support apply; only the request that reaches it matters here.
         server.patch(path + "?fieldManager=m", "application/apply-patch+yaml", body);
         server.cluster.refuse(write -> null);
-        return Json.read(((WriteRequest.Patch) Objects.requireNonNull(seen.get(), "no write arrived")).body());
+        WriteRequest.Patch patch = (WriteRequest.Patch) Objects.requireNonNull(seen.get(), "no write arrived");
+        Admission admission = patch.options().admission();
+        return admission == null ? Json.read(patch.body()) : Objects.requireNonNull(admission.object());
+    }
+
+    /** These made the manager the owner of what admission added. */
+    private static void appliedByAnEarlierVersion(String name) {
+        appliedByAnEarlierVersion(new ResourceKey("pods", "default", name), "serviceAccount", "priority");
+    }
+
+    private static void appliedByAnEarlierVersion(ResourceKey key, String... fields) {
+        ObjectNode entry = Json.object().put("manager", "m").put("operation", "Apply");
+        for (String field : fields) {
+            entry.withObject("/fieldsV1/f:spec").putObject("f:" + field);
+        }
+        server.cluster.edit(
+                key,
+                object ->
+                        Json.child(object, "metadata").putArray("managedFields").add(entry));
     }
 
     @Test
@@ -182,12 +203,17 @@ final class AdmissionTest {
                 pod -> pod.path("spec")
                         .path("tolerations")
                         .forEach(each -> ((ObjectNode) each).put("tolerationSeconds", 2)));
+        assertThat(applied("a-filled", "").isMissingNode())
+                .as("they have no owner, and stay")
+                .isTrue();
+        appliedByAnEarlierVersion("a-filled");
         assertThat(applied("a-filled", ""))
                 .as("the setting has changed since")
                 .allMatch(each -> each.path("tolerationSeconds").asInt() == 2)
                 .hasSize(2);
         String own = "{\"key\":\"disk\",\"operator\":\"Exists\"}";
         tolerations("a-own", own);
+        appliedByAnEarlierVersion("a-own");
         assertThat(applied("a-own", "").isMissingNode())
                 .as("another manager need not know of them")
                 .isTrue();
@@ -330,6 +356,7 @@ final class AdmissionTest {
                         .at("/spec/ingressClassName")
                         .asText())
                 .isEqualTo("marked");
+        appliedByAnEarlierVersion(new ResourceKey(Resources.INGRESSES, "default", "own"), "ingressClassName");
         assertThat(appliedTo(path + "/own", ingress.formatted("own", ""))
                         .at("/spec/ingressClassName")
                         .asText())

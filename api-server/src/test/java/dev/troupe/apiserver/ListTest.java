@@ -240,6 +240,27 @@ final class ListTest {
     }
 
     @Test
+    void itemsDoNotNameTheirType() throws Exception {
+        make("untyped", "a", "x");
+        ObjectNode single = (ObjectNode) server.json(path("untyped") + "/a");
+        assertThat(server.json(path("untyped")).path("items"))
+                .containsExactly(single.remove(List.of("apiVersion", "kind")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1",
+        "/default,application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1",
+        "/default,application/json;g=meta.k8s.io",
+        "?watch=true,application/yaml",
+    })
+    void refusesFormatsThatDoNotFit(String rest, String accept) throws Exception {
+        assertThat(server.send(server.request("/api/v1/namespaces" + rest).header("Accept", accept))
+                        .statusCode())
+                .isEqualTo(406);
+    }
+
+    @Test
     void showsMetadataOnly() throws Exception {
         make("meta", "a", "x");
         HttpResponse<String> response = server.send(server.request(path("meta"))

@@ -178,7 +178,7 @@ final class WebSocketTest {
         Messages messages = new Messages();
         WebSocket socket = connect("portforward?ports=80&ports=8080", messages, "v4.channel.k8s.io");
         assertThat(List.of(messages.text(), messages.text(), messages.text(), messages.text()))
-                .containsExactly("\1P\0", "\0P\0", "\3\220\37", "\2\220\37");
+                .containsExactly("\0P\0", "\1P\0", "\2\220\37", "\3\220\37");
         socket.sendBinary(message("\2GET /"), true).join();
         assertThat(messages.text()).isEqualTo("\2GET /");
         socket.abort();

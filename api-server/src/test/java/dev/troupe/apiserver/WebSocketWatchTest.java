@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.apiserver.security.Revocation;
+import dev.troupe.apiserver.security.RevocationList;
 import java.io.ByteArrayOutputStream;
 import java.net.Socket;
 import java.net.URI;
@@ -16,7 +18,9 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -154,8 +158,10 @@ final class WebSocketWatchTest {
     void servesTablesAndTheOldPaths() throws Exception {
         Messages messages = watch(
                 server.http.newWebSocketBuilder().header("Accept", "application/json;as=Table;g=meta.k8s.io;v=v1"),
-                "/api/v1/watch/namespaces/default/configmaps/one");
+                "/api/v1/watch/namespaces/default/configmaps/one?sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan");
         assertThat(messages.event().at("/object/rows/0/cells/0").asText()).isEqualTo("one");
+        assertThat(messages.event().at("/object/rows/0/object/metadata/annotations"))
+                .hasToString("{\"k8s.io/initial-events-end\":\"true\"}");
     }
 
     @Test
@@ -218,6 +224,15 @@ final class WebSocketWatchTest {
         for (int i = 0; i < 100; i++) {
             assertThat(messages.event().at("/object/metadata/name").asText()).isEqualTo("map-" + i);
         }
+    }
+
+    @Test
+    void endsWhenItsCertificateIsRevoked() throws Exception {
+        Messages messages = watch(WATCH);
+        messages.event();
+        Revocation revocation = Revocation.of(server.pki.admin().certificate(), Instant.now());
+        server.cluster.create(RevocationList.configMap(List.of(revocation)));
+        assertThat(messages.next()).startsWith("closed:");
     }
 
     @Test

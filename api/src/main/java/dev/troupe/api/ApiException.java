@@ -24,6 +24,7 @@ public final class ApiException extends RuntimeException {
     private final List<Cause> causes;
     private final int retryAfterSeconds;
     private final String continueToken;
+    private final List<String> warnings;
 
     /** One entry of {@code details.causes}. */
     public record Cause(String reason, String message, String field) {}
@@ -43,7 +44,7 @@ public final class ApiException extends RuntimeException {
             String name,
             List<Cause> causes,
             int retryAfterSeconds) {
-        this(code, reason, message, group, kind, name, causes, retryAfterSeconds, "");
+        this(code, reason, message, group, kind, name, causes, retryAfterSeconds, "", List.of());
     }
 
     private ApiException(
@@ -55,7 +56,8 @@ public final class ApiException extends RuntimeException {
             String name,
             List<Cause> causes,
             int retryAfterSeconds,
-            String continueToken) {
+            String continueToken,
+            List<String> warnings) {
         super(message, null, false, false);
         this.code = code;
         this.reason = reason;
@@ -65,6 +67,7 @@ public final class ApiException extends RuntimeException {
         this.causes = List.copyOf(causes);
         this.retryAfterSeconds = retryAfterSeconds;
         this.continueToken = continueToken;
+        this.warnings = List.copyOf(warnings);
     }
 
     private static ApiException of(int code, String reason, String message, ResourceKey key) {
@@ -147,7 +150,7 @@ public final class ApiException extends RuntimeException {
      * @param continueToken lets the client continue its list at the same position in the latest state
      */
     public static ApiException expired(String message, String continueToken) {
-        return new ApiException(410, "Expired", message, "", "", "", List.of(), 0, continueToken);
+        return new ApiException(410, "Expired", message, "", "", "", List.of(), 0, continueToken, List.of());
     }
 
     public static ApiException tooLarge(String message) {
@@ -193,6 +196,28 @@ public final class ApiException extends RuntimeException {
 
     public List<Cause> causes() {
         return causes;
+    }
+
+    /** Texts for the {@code Warning} headers of the response. They are no part of the Status. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** The same error with warnings that were found before its own. */
+    public ApiException withWarnings(List<String> earlier) {
+        return earlier.isEmpty()
+                ? this
+                : new ApiException(
+                        code,
+                        reason,
+                        text(),
+                        group,
+                        kind,
+                        name,
+                        causes,
+                        retryAfterSeconds,
+                        continueToken,
+                        Warnings.join(earlier, warnings));
     }
 
     /** The message, never null. */

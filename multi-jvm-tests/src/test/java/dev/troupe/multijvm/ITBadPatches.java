@@ -79,7 +79,7 @@ class ITBadPatches {
                 [{"op":"foo","path":"/data"}] => 422 UNPROCESSABLE
                 [{"op":"add","path":"data","value":{}}] => 422 UNPROCESSABLE
                 [{"op":"remove","path":"/nope/x"}] => 422 UNPROCESSABLE
-                [{"op":"replace","path":"/data/zz","value":"1"}] => 422 UNPROCESSABLE
+                [{"op":"replace","path":"/nope/zz","value":"1"}] => 422 UNPROCESSABLE
                 [{"op":"test","path":"/data/a","value":"9"}] => 422 UNPROCESSABLE
                 [{"op":"move","path":"/data/b","from":"/data/zz"}] => 422 UNPROCESSABLE
                 [{"op":"replace","path":"","value":5}] => 422 UNPROCESSABLE

@@ -22,7 +22,7 @@ public record CallerClient(UserInfo caller, ObjectClient objects) implements Obj
         WriteOptions options = request.options().by(caller);
         return objects.write(
                 switch (request) {
-                    case WriteRequest.Create create -> new WriteRequest.Create(create.key(), create.object(), options);
+                    case WriteRequest.Create create -> create.with(options);
                     case WriteRequest.Update update ->
                         new WriteRequest.Update(update.key(), update.subresource(), update.object(), options);
                     case WriteRequest.Patch patch ->

@@ -3,6 +3,8 @@ package dev.troupe.resource;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.WireMessage;
@@ -100,10 +102,17 @@ sealed interface ObjectCommand {
     /** The entity's node has no valid lease. The entity has done nothing, and may move to another node soon. */
     record Unsure() implements Reply {}
 
-    /** @param status the JSON of Kubernetes' Status object */
+    /** @param status the JSON of Kubernetes' Status object, with a further field for warnings */
     record Refused(byte[] status) implements Reply {
         static Refused of(ApiException refusal) {
-            return new Refused(Json.write(refusal.toStatus()));
+            ObjectNode status = refusal.toStatus();
+            refusal.warnings().forEach(warning -> status.withArray("warnings").add(warning));
+            return new Refused(Json.write(status));
+        }
+
+        ApiException refusal() {
+            JsonNode tree = Json.read(status);
+            return ApiException.fromStatus(tree).withWarnings(Json.texts(tree.path("warnings")));
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.troupe.resource;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
@@ -127,7 +126,7 @@ public final class ObjectSharding implements ObjectClient {
         }
         return ask(key, clock.instant().plus(READ_TIMEOUT), null).thenApply(reply -> switch (reply) {
             case ObjectCommand.Found(var object) -> object;
-            case ObjectCommand.Refused(var status) -> throw refusal(status);
+            case ObjectCommand.Refused refused -> throw refused.refusal();
             case ObjectCommand.Unsure unsure -> throw withoutLease();
             case ObjectCommand.Answered answered ->
                 throw new IllegalStateException("a read was answered with " + answered);
@@ -154,7 +153,7 @@ public final class ObjectSharding implements ObjectClient {
     private CompletionStage<WriteResponse> send(WriteRequest request) {
         return ask(request.key(), request.options().deadline(), request).thenApply(reply -> switch (reply) {
             case ObjectCommand.Answered(var written) -> written;
-            case ObjectCommand.Refused(var status) -> throw refusal(status);
+            case ObjectCommand.Refused refused -> throw refused.refusal();
             case ObjectCommand.Unsure unsure -> throw withoutLease();
             case ObjectCommand.Found found -> throw new IllegalStateException("a write was answered with " + found);
         });
@@ -173,9 +172,5 @@ public final class ObjectSharding implements ObjectClient {
         return ApiException.unavailable(
                 "the object's node has no valid lease because it cannot reach most control nodes",
                 EntityRequest.RETRY_SECONDS);
-    }
-
-    private static ApiException refusal(byte[] status) {
-        return ApiException.fromStatus(Json.read(status));
     }
 }

@@ -1,9 +1,11 @@
 package dev.troupe.apiserver.admission;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.api.Warnings;
 import dev.troupe.apiserver.admission.dynamic.ConnectAdmission;
 import dev.troupe.apiserver.admission.dynamic.ExpressionInputs;
@@ -27,6 +29,7 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -36,17 +39,24 @@ import java.util.concurrent.CompletionStage;
  * any other.
  */
 public final class AdmissionChain implements ObjectClient {
+    /** The kinds to whose new objects the plugins add fields. */
+    private static final Set<String> FILLED =
+            Set.of(Resources.PODS, Resources.INGRESSES, Resources.PERSISTENT_VOLUME_CLAIMS);
+
     private final ObjectClient entities;
+    private final AppliedObjects applies;
     private final List<AdmissionPlugin> steps;
     private final MutatingAdmission mutation;
     private final ConnectAdmission connections;
 
     private AdmissionChain(
             ObjectClient entities,
+            AppliedObjects applies,
             List<AdmissionPlugin> steps,
             MutatingAdmission mutation,
             ConnectAdmission connections) {
         this.entities = entities;
+        this.applies = applies;
         this.steps = List.copyOf(steps);
         this.mutation = mutation;
         this.connections = connections;
@@ -109,6 +119,7 @@ public final class AdmissionChain implements ObjectClient {
                 new CertificateRequests(written)));
         return new AdmissionChain(
                 new ValidatingAdmission(entities, feed, kinds, hooks, audit, limit),
+                new AppliedObjects(entities, kinds),
                 steps,
                 new MutatingAdmission(entities, feed, kinds, hooks, audit, limit),
                 new ConnectAdmission(hooks, audit));
@@ -126,6 +137,21 @@ public final class AdmissionChain implements ObjectClient {
 
     @Override
     public CompletionStage<WriteResponse> write(WriteRequest request) {
+        boolean filled = FILLED.contains(request.key().resource());
+        if (filled && request instanceof WriteRequest.Patch patch && AppliedObjects.isApply(patch)) {
+            return applies.write(patch, this::send);
+        }
+        if (request instanceof WriteRequest.Create create && (filled || mutation.concerns(create))) {
+            return send(new WriteRequest.Create(
+                    create.key(),
+                    create.object(),
+                    create.options(),
+                    create.object().deepCopy()));
+        }
+        return send(request);
+    }
+
+    private CompletionStage<WriteResponse> send(WriteRequest request) {
         try {
             return mutation.concerns(request) ? mutation.write(request, this::filled, this::admit) : admit(request);
         } catch (ApiException e) {
@@ -134,15 +160,15 @@ public final class AdmissionChain implements ObjectClient {
     }
 
     private WriteRequest filled(WriteRequest request) {
-        WriteRequest filled = request;
+        WriteRequest filled = AppliedObjects.asCreate(request);
         for (AdmissionPlugin step : steps) {
             filled = step.fill(filled);
         }
-        return filled;
+        return AppliedObjects.restore(request, filled);
     }
 
     private CompletionStage<WriteResponse> admit(WriteRequest request) {
-        WriteRequest filled = request;
+        WriteRequest filled = AppliedObjects.asCreate(request);
         CompletionStage<Void> checked = AdmissionPlugin.PASS;
         for (AdmissionPlugin step : steps) {
             filled = step.fill(filled);
@@ -164,12 +190,15 @@ public final class AdmissionChain implements ObjectClient {
                 slow.add(found);
             }
         }
+        WriteRequest sent = AppliedObjects.restore(request, admitted);
         CompletionStage<WriteResponse> written = checked == AdmissionPlugin.PASS
-                ? entities.write(admitted)
-                : checked.thenCompose(done -> entities.write(admitted));
+                ? entities.write(sent)
+                : checked.thenCompose(done -> entities.write(sent));
         List<String> fast = warnings;
-        CompletionStage<WriteResponse> warned =
-                fast.isEmpty() ? written : written.thenApply(response -> warned(response, fast));
+        CompletionStage<WriteResponse> warned = fast.isEmpty()
+                ? written
+                : written.thenApply(response -> warned(response, fast))
+                        .exceptionallyCompose(failure -> warned(failure, fast));
         for (CompletionStage<List<String>> found : slow) {
             warned = warned.thenCombine(found, AdmissionChain::warned);
         }
@@ -178,6 +207,11 @@ public final class AdmissionChain implements ObjectClient {
 
     private static WriteResponse warned(WriteResponse response, List<String> warnings) {
         return new WriteResponse(response.object(), response.outcome(), Warnings.join(response.warnings(), warnings));
+    }
+
+    private static CompletionStage<WriteResponse> warned(Throwable failure, List<String> warnings) {
+        return CompletableFuture.failedFuture(
+                Failures.cause(failure) instanceof ApiException refusal ? refusal.withWarnings(warnings) : failure);
     }
 
     /** Whether a write may create an object. */

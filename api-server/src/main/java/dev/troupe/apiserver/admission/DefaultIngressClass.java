@@ -10,7 +10,6 @@ import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import java.util.Comparator;
-import java.util.Optional;
 
 /**
  * Sets the default class in a new Ingress without a class; if there are several, the newest one.
@@ -43,22 +42,18 @@ final class DefaultIngressClass implements AdmissionPlugin {
         };
     }
 
-    /**
-     * An apply patch always contains all fields of its manager; the default must be set again, otherwise it would be
-     * removed.
-     */
+    /** A manager that owns the class keeps it; see {@link AppliedObjects#owns}. */
     private WriteRequest applied(WriteRequest.Patch patch) {
-        if (patch.type() != WriteRequest.PatchType.APPLY
-                || !patch.subresource().isEmpty()
+        if (!AppliedObjects.owns(patch, feed, FIELD)
                 || !(PatchBody.of(patch) instanceof ObjectNode object)
                 || !object.has("spec")) {
             return patch;
         }
-        Optional<StoredObject> present = feed.find(patch.key());
         fill(
                 object,
-                present.map(ingress -> Json.text(ingress.tree().path("spec"), FIELD))
-                        .orElseGet(this::defaultClass));
+                feed.find(patch.key())
+                        .map(ingress -> Json.text(ingress.view().path("spec"), FIELD))
+                        .orElse(""));
         return new WriteRequest.Patch(
                 patch.key(), patch.subresource(), patch.type(), Json.write(object), patch.options());
     }

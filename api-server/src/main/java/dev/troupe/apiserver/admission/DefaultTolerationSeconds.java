@@ -30,7 +30,7 @@ final class DefaultTolerationSeconds implements AdmissionPlugin {
 
     @Override
     public WriteRequest fill(WriteRequest request) {
-        return PodSpecMutator.apply(request, (spec, key) -> {
+        return PodSpecMutator.apply(request, feed, (spec, key) -> {
             if (request instanceof WriteRequest.Create || !spec.path(FIELD).isEmpty()) {
                 add(spec);
             } else {

@@ -54,9 +54,9 @@ final class LimitRangeAdmission implements AdmissionPlugin {
         };
     }
 
-    /** An apply patch must repeat the defaults: the entity removes what its manager no longer applies. */
+    /** A manager that owns the defaults must repeat them: the entity removes what it no longer applies. */
     private WriteRequest applied(WriteRequest.Patch patch) {
-        if (patch.type() != WriteRequest.PatchType.APPLY || !patch.subresource().isEmpty()) {
+        if (!PodSpecMutator.mustRepeat(patch, feed)) {
             return patch;
         }
         List<JsonNode> ranges = ranges(patch);

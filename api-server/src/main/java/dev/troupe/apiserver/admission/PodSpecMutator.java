@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.WriteRequest;
 import java.util.function.BiConsumer;
 
-/** Changes the spec of a pod that a write may create: in a Create, or in an apply patch. */
+/** Changes the spec of a new pod. */
 final class PodSpecMutator {
     private PodSpecMutator() {}
 
     /** Calls {@code change} with the spec and the pod, if the request is of that sort. */
-    static WriteRequest apply(WriteRequest request, BiConsumer<ObjectNode, ResourceKey> change) {
+    static WriteRequest apply(WriteRequest request, ChangeFeed feed, BiConsumer<ObjectNode, ResourceKey> change) {
         if (!request.key().resource().equals(Resources.PODS)) {
             return request;
         }
@@ -21,20 +22,19 @@ final class PodSpecMutator {
                 change.accept(Json.child(create.object(), "spec"), create.key());
                 yield create;
             }
-            case WriteRequest.Patch patch -> applied(patch, change);
+            case WriteRequest.Patch patch -> mustRepeat(patch, feed) ? applied(patch, change) : patch;
             case WriteRequest.Update update -> update;
             case WriteRequest.Delete delete -> delete;
         };
     }
 
-    /**
-     * An apply patch always contains all fields of its manager. Values set by admission belong to the manager, so they
-     * must be set again; otherwise the entity would remove them.
-     */
+    /** Whether the manager owns what plugins have added to the pod; see {@link AppliedObjects#owns}. */
+    static boolean mustRepeat(WriteRequest.Patch patch, ChangeFeed feed) {
+        return AppliedObjects.owns(patch, feed, "serviceAccount") && AppliedObjects.owns(patch, feed, "priority");
+    }
+
     private static WriteRequest applied(WriteRequest.Patch patch, BiConsumer<ObjectNode, ResourceKey> change) {
-        if (patch.type() != WriteRequest.PatchType.APPLY
-                || !patch.subresource().isEmpty()
-                || !(PatchBody.of(patch) instanceof ObjectNode object)
+        if (!(PatchBody.of(patch) instanceof ObjectNode object)
                 || !object.path("spec").has("containers")) {
             return patch;
         }

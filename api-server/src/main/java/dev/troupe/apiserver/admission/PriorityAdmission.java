@@ -39,7 +39,7 @@ final class PriorityAdmission implements AdmissionPlugin {
 
     @Override
     public WriteRequest fill(WriteRequest request) {
-        return PodSpecMutator.apply(request, (spec, pod) -> {
+        return PodSpecMutator.apply(request, feed, (spec, pod) -> {
             Optional<StoredObject> present =
                     request instanceof WriteRequest.Patch patch ? feed.find(patch.key()) : Optional.empty();
             if (present.isPresent()) {

@@ -25,7 +25,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
 
     @Override
     public WriteRequest fill(WriteRequest request) {
-        return PodSpecMutator.apply(request, (spec, pod) -> fill(spec, request));
+        return PodSpecMutator.apply(request, feed, (spec, pod) -> fill(spec, request));
     }
 
     private void fill(ObjectNode spec, WriteRequest request) {

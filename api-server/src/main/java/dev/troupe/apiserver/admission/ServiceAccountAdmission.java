@@ -33,7 +33,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
 
     @Override
     public WriteRequest fill(WriteRequest request) {
-        return PodSpecMutator.apply(request, this::fillSpec);
+        return PodSpecMutator.apply(request, feed, this::fillSpec);
     }
 
     private void fillSpec(ObjectNode spec, ResourceKey pod) {

@@ -47,7 +47,7 @@ public record Answer(int code, String contentType, Body content, List<String> wa
         Map<String, String> headers = refusal.retryAfterSeconds() > 0
                 ? Map.of("Retry-After", Integer.toString(refusal.retryAfterSeconds()))
                 : Map.of();
-        return new Answer(refusal.code(), JSON, Json.write(refusal.toStatus()), List.of(), headers);
+        return new Answer(refusal.code(), JSON, Json.write(refusal.toStatus()), refusal.warnings(), headers);
     }
 
     /** The whole content in one array. */

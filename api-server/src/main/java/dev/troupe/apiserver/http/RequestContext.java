@@ -2,6 +2,7 @@ package dev.troupe.apiserver.http;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
+import dev.troupe.api.Warnings;
 import dev.troupe.httpproxy.TcpKeepAlive;
 import dev.troupe.protocol.object.RequestOrigin;
 import io.vertx.core.Context;
@@ -35,13 +36,13 @@ public final class RequestContext {
 
     private static final int INTERNAL_ERROR = 500;
     private static final int TOO_LARGE = 413;
-    private static final int LINGER_MILLIS = 500;
 
     private final HttpServerRequest request;
     private final Context context;
     private final Query query;
     private final JsonFormat presentation;
     private volatile Set<String> warnings = Set.of();
+    private volatile List<String> ofBody = List.of();
     private volatile Turn turn = Turn.FREE;
     private volatile AuditTrail audit = AuditTrail.NONE;
     private volatile @Nullable String traceparent;
@@ -214,15 +215,6 @@ public final class RequestContext {
         }
     }
 
-    /** Closes a connection that is still receiving a too large body, but only after the client could read the error. */
-    private void closeSoon() {
-        if (request.version() == HttpVersion.HTTP_2) {
-            request.response().reset();
-        } else {
-            context.owner().setTimer(LINGER_MILLIS, late -> request.connection().close());
-        }
-    }
-
     /** The client has not read the response in time. */
     private void breakOff() {
         LOG.debug(
@@ -243,6 +235,11 @@ public final class RequestContext {
         warn(List.of(warning));
     }
 
+    /** Sets the warnings about the request's body, which a refusal carries too; may be called by any thread. */
+    public void warnOfBody(List<String> found) {
+        ofBody = found;
+    }
+
     private void warn(List<String> more) {
         if (!more.isEmpty()) {
             Set<String> all = new LinkedHashSet<>(warnings);
@@ -261,7 +258,7 @@ public final class RequestContext {
         response.setStatusCode(answer.code());
         CONTENT_TYPE.respond(request, answer.contentType().equals(Answer.JSON) ? JSON : answer.contentType());
         CACHE_CONTROL.respond(request, NO_CACHE);
-        warn(answer.warnings());
+        warn(Warnings.join(ofBody, answer.warnings()));
         for (Map.Entry<String, String> header : answer.headers().entrySet()) {
             response.putHeader(header.getKey(), header.getValue());
         }
@@ -274,7 +271,7 @@ public final class RequestContext {
                 // HTTP/2 forbids the header.
                 response.putHeader("Connection", "close");
             }
-            response.endHandler(sent -> closeSoon());
+            response.endHandler(sent -> OversizedBody.finish(request, context.owner()));
         }
         if (request.method() == HttpMethod.HEAD) {
             response.putHeader("Content-Length", Long.toString(answer.content().length()))

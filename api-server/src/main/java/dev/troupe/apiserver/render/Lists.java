@@ -23,15 +23,18 @@ final class Lists {
         }
     };
 
-    private record Stored(EmptyParts parts) implements ListBody.Text<StoredObject> {
+    private record Stored(EmptyParts parts, boolean withType) implements ListBody.Text<StoredObject> {
         @Override
         public int length(StoredObject item) {
-            return item.jsonLength() + item.gaps(parts).length();
+            return (withType ? item.jsonLength() : item.jsonLengthWithoutType())
+                    + item.gaps(parts).length();
         }
 
         @Override
         public int copy(StoredObject item, byte[] target, int at) {
-            return item.copyJson(item.gaps(parts), target, at);
+            return withType
+                    ? item.copyJson(item.gaps(parts), target, at)
+                    : item.copyJsonWithoutType(item.gaps(parts), target, at);
         }
     }
 
@@ -46,9 +49,13 @@ final class Lists {
         return new ListBody<>(head(apiVersion, listKind, page), items, WRITTEN);
     }
 
-    /** A list of objects as they are stored, with their empty parts. */
-    static Body writeStored(String apiVersion, String listKind, Page page, EmptyParts parts) {
-        return new ListBody<>(head(apiVersion, listKind, page), page.objects(), new Stored(parts));
+    /**
+     * A list of objects as they are stored, with their empty parts.
+     *
+     * @param withType whether the items have apiVersion and kind
+     */
+    static Body writeStored(String apiVersion, String listKind, Page page, EmptyParts parts, boolean withType) {
+        return new ListBody<>(head(apiVersion, listKind, page), page.objects(), new Stored(parts, withType));
     }
 
     /** The list without its items. */

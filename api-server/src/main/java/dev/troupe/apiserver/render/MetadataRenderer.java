@@ -2,6 +2,7 @@ package dev.troupe.apiserver.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.StoredObject;
@@ -11,9 +12,14 @@ final class MetadataRenderer implements ResponseSerializer {
     private static final String KIND = "PartialObjectMetadata";
 
     private final String apiVersion;
+    private final boolean ofList;
 
-    /** @param apiVersion {@code meta.k8s.io/v1} or {@code meta.k8s.io/v1beta1} */
-    MetadataRenderer(String apiVersion) {
+    /**
+     * @param apiVersion {@code meta.k8s.io/v1} or {@code meta.k8s.io/v1beta1}
+     * @param ofList whether the client has asked for the kind of the list
+     */
+    MetadataRenderer(String apiVersion, boolean ofList) {
+        this.ofList = ofList;
         this.apiVersion = apiVersion;
     }
 
@@ -23,17 +29,27 @@ final class MetadataRenderer implements ResponseSerializer {
 
     @Override
     public byte[] object(StoredObject object) {
+        if (ofList) {
+            throw ApiException.notAcceptable("you requested " + KIND + "List, but the requested object is not a list");
+        }
+        return item(object);
+    }
+
+    private byte[] item(StoredObject object) {
         return Json.write(partial(apiVersion, object.tree().path("metadata")));
     }
 
     @Override
     public Body list(Page page) {
-        return Lists.write(apiVersion, KIND + "List", page, this::object);
+        if (!ofList) {
+            throw ApiException.notAcceptable("you requested " + KIND + ", but the requested object is a list");
+        }
+        return Lists.write(apiVersion, KIND + "List", page, this::item);
     }
 
     @Override
     public byte[] event(StoredObject object, boolean first) {
-        return object(object);
+        return item(object);
     }
 
     @Override

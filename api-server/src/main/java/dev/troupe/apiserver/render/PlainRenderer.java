@@ -1,11 +1,13 @@
 package dev.troupe.apiserver.render;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.TextGaps;
 import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.List;
 
 /** Complete objects; the stored bytes and their empty parts if the version is the stored one. */
 final class PlainRenderer implements ResponseSerializer {
@@ -31,9 +33,17 @@ final class PlainRenderer implements ResponseSerializer {
     public Body list(Page page) {
         Page served = served(page);
         String kind = resource.kind().kind() + "List";
+        // As in Kubernetes, only custom objects name their type in a list.
+        boolean withType = resource.kind().custom() != null;
         return served.objects().stream().anyMatch(resource.conversion()::changes)
-                ? Lists.write(resource.apiVersion(), kind, served, this::object)
-                : Lists.writeStored(resource.apiVersion(), kind, served, parts);
+                ? Lists.write(resource.apiVersion(), kind, served, withType ? this::object : this::withoutType)
+                : Lists.writeStored(resource.apiVersion(), kind, served, parts, withType);
+    }
+
+    private byte[] withoutType(StoredObject object) {
+        ObjectNode item =
+                resource.conversion().changes(object) ? resource.conversion().toServed(object.tree()) : object.tree();
+        return Json.write(parts.add(item).remove(List.of("apiVersion", "kind")));
     }
 
     private Page served(Page page) {

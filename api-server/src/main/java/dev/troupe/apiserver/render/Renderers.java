@@ -40,6 +40,7 @@ public final class Renderers {
     private enum Shape {
         PLAIN,
         METADATA,
+        METADATA_LIST,
         TABLE,
         NONE
     }
@@ -80,6 +81,16 @@ public final class Renderers {
                 renderer(choice, resource, query, parts), resource.kind().resource(), leases);
     }
 
+    /** @throws ApiException 406 if the client accepts no format that can be streamed */
+    public static void checkStream(@Nullable String accept) {
+        if (AcceptHeader.parse(accept).stream()
+                .noneMatch(clause -> clause.covers(Answer.JSON) || clause.isProtobuf())) {
+            throw ApiException.notAcceptable(
+                    "only the following media types are accepted: application/json;stream=watch, "
+                            + ProtobufEncoder.MEDIA_TYPE + ";stream=watch");
+        }
+    }
+
     /** Whether the result of {@link #choose} is then sent as protobuf, according to the header. */
     public boolean inProtobuf(ServedResource resource, @Nullable String accept) {
         return choice(resource, accept).protobuf();
@@ -88,7 +99,8 @@ public final class Renderers {
     private ResponseSerializer renderer(Choice choice, ServedResource resource, Query query, EmptyParts parts) {
         return switch (choice.shape()) {
             case PLAIN -> new PlainRenderer(resource, parts);
-            case METADATA -> new MetadataRenderer(choice.apiVersion());
+            case METADATA -> new MetadataRenderer(choice.apiVersion(), false);
+            case METADATA_LIST -> new MetadataRenderer(choice.apiVersion(), true);
             case TABLE ->
                 new TableRenderer(
                         choice.apiVersion(),
@@ -129,13 +141,16 @@ public final class Renderers {
         if (!text && !protobuf) {
             return Choice.NONE;
         }
-        if (clause.as().isEmpty()) {
+        if (clause.as().isEmpty()
+                && clause.group().isEmpty()
+                && clause.version().isEmpty()) {
             return new Choice(Shape.PLAIN, "", protobuf);
         }
         boolean versioned = clause.version().equals("v1") || clause.version().equals("v1beta1");
         Shape shape = switch (clause.as()) {
             case "Table" -> Shape.TABLE;
-            case "PartialObjectMetadata", "PartialObjectMetadataList" -> Shape.METADATA;
+            case "PartialObjectMetadata" -> Shape.METADATA;
+            case "PartialObjectMetadataList" -> Shape.METADATA_LIST;
             default -> Shape.NONE;
         };
         return clause.group().equals(META_GROUP) && versioned

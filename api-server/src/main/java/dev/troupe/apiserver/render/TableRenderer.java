@@ -59,9 +59,18 @@ final class TableRenderer implements ResponseSerializer {
 
     @Override
     public byte[] bookmark(long revision, boolean initialEventsEnd) {
-        // A table has no field for the annotation; clients that stream lists do not request tables.
+        // A table has no field for the annotation, so it has a row for the bookmark's object, as in Kubernetes.
+        ObjectNode object = (ObjectNode)
+                Json.read(Lists.bookmark(resource.apiVersion(), resource.kind().kind(), revision, initialEventsEnd));
         ObjectNode table = table(Json.object().put("resourceVersion", Long.toString(revision)), false);
-        table.putArray("rows");
+        ObjectNode row = table.putArray("rows").addObject();
+        ArrayNode cells = row.putArray("cells");
+        printer.columns().forEach(column -> cells.add(""));
+        switch (include) {
+            case NONE -> row.putNull("object");
+            case METADATA -> row.set("object", MetadataRenderer.partial(apiVersion, object.path("metadata")));
+            case OBJECT -> row.set("object", object);
+        }
         return Json.write(table);
     }
 

@@ -4,6 +4,7 @@ import dev.troupe.apiserver.http.RequestContext;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.NetSocket;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -44,6 +45,11 @@ final class ChannelTraffic extends MessageTraffic implements SpdyClient.Listener
             if (channel.last()) {
                 awaited.add(stream);
             }
+        }
+        // Clients expect these in the order of the channels, while the runtime wants the stream for errors first.
+        for (Channels.Channel channel : channels.all().stream()
+                .sorted(Comparator.comparingInt(Channels.Channel::number))
+                .toList()) {
             if (channel.greeting() != null) {
                 protocol.send(withClient, channel.number(), channel.greeting());
             }

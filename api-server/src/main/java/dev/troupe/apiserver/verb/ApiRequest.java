@@ -10,6 +10,8 @@ import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin identifies the request in the writes that it causes; null if nothing does
  * @param body empty if absent
+ * @param bodyWarnings receives the warnings about the body, which the client gets even if the request is refused
  */
 public record ApiRequest(
         RequestInfo info,
@@ -25,7 +28,8 @@ public record ApiRequest(
         UserInfo caller,
         Headers headers,
         @Nullable RequestOrigin origin,
-        byte[] body) {
+        byte[] body,
+        Consumer<List<String>> bodyWarnings) {
 
     /** The maximum length of names for all kinds. */
     static final int MAX_NAME_LENGTH = 253;

@@ -13,15 +13,23 @@ public final class Bodies {
 
     /** The body as an object of the resource's own kind. Throws 400 or 415. */
     public static ObjectDecoder.Decoded decode(ApiRequest request, FieldValidation validation) {
-        return request.resource()
-                .format()
-                .decode(request.body(), request.headers().contentType(), validation);
+        return reported(
+                request,
+                request.resource()
+                        .format()
+                        .decode(request.body(), request.headers().contentType(), validation));
     }
 
     /** The body as an object of another type, as for subresources. Throws 400 or 415. */
     static ObjectDecoder.Decoded decode(
             ObjectDecoder decoder, ApiRequest request, String schema, FieldValidation validation) {
-        return decoder.decode(request.body(), request.headers().contentType(), schema, validation);
+        return reported(
+                request, decoder.decode(request.body(), request.headers().contentType(), schema, validation));
+    }
+
+    private static ObjectDecoder.Decoded reported(ApiRequest request, ObjectDecoder.Decoded decoded) {
+        request.bodyWarnings().accept(decoded.warnings());
+        return decoded;
     }
 
     /** Sets the object's namespace from the path. Throws 400 if it names another. */

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.verb;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
@@ -118,16 +119,27 @@ public final class PatchVerb implements AnsweringVerb {
         ServedResource resource = request.resource();
         ObjectDecoder.Decoded decoded =
                 resource.format().decode(request.body(), "application/apply-patch+yaml", options.fieldValidation());
+        request.bodyWarnings().accept(decoded.warnings());
         ObjectNode object = decoded.object();
         if (Json.text(Bodies.metadata(object), "name").isEmpty()) {
             Bodies.metadata(object).put("name", request.info().name());
         }
         Bodies.checkName(object, request.info());
         Bodies.placeInNamespace(object, request.info(), resource.kind().namespaced());
+        if (resource.kind().custom() == null && resource.conversion().changes()) {
+            dropNulls(object); // the conversions of built-in kinds expect none
+        }
         // A webhook needs more than the configuration.
         return resource.conversion().isSlow()
                 ? decoded
                 : new ObjectDecoder.Decoded(resource.conversion().toStored(object), decoded.warnings());
+    }
+
+    private static void dropNulls(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            object.removeNulls();
+        }
+        node.forEach(PatchVerb::dropNulls);
     }
 
     /**

@@ -25,7 +25,7 @@ public final class Scales {
         ObjectNode config = Json.object().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
         config.set("metadata", scale.path("metadata"));
         JsonNode replicas = scale.path("spec").path("replicas");
-        if (!replicas.isMissingNode()) {
+        if (replicas.isNumber()) {
             kind.scale().setReplicas(config, replicas.asInt());
         }
         return config;

@@ -3,6 +3,7 @@ package dev.troupe.apiserver.watch;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.apiserver.render.Renderers;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.ListParameters;
 import dev.troupe.apiserver.request.Selection;
@@ -36,6 +37,7 @@ public final class WatchVerb implements Verb {
     public void serve(ApiRequest request, RequestContext exchange) {
         ResponseSerializer renderer = services.renderers()
                 .choose(request.resource(), request.headers().accept(), request.query());
+        Renderers.checkStream(request.headers().accept());
         ListParameters parameters =
                 ListParameters.read(request.query(), true, request.resource().kind());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());

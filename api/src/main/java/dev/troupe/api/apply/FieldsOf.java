@@ -59,7 +59,7 @@ final class FieldsOf {
         for (Map.Entry<String, JsonNode> entry : object.properties()) {
             String name = entry.getKey();
             JsonNode value = entry.getValue();
-            if (value.isNull() || OwnershipUnit.isUntracked(path, name)) {
+            if ((value.isNull() && !applied) || OwnershipUnit.isUntracked(path, name)) {
                 continue;
             }
             boolean root = path.isEmpty();

@@ -34,8 +34,8 @@ public final class ServerSideApply {
      * apply that changes neither values nor owners returns an object equal to {@code live}.
      *
      * @param live the object in its normal form, null if it does not exist yet; not changed
-     * @param config the fields that the manager applies; not changed. Without a subresource its {@code status} is
-     *     ignored, with a subresource all except the fields of that
+     * @param config the fields that the manager applies; not changed. With a subresource, all except the
+     *     fields of that are ignored
      * @param schema the kind's
      * @param manager the {@code fieldManager} parameter
      * @param force whether to take fields from their other owners instead of refusing
@@ -53,7 +53,7 @@ public final class ServerSideApply {
             String subresource,
             Instant now) {
         checkRequest(live, config, manager);
-        ObjectNode relevant = SubresourceFields.relevant(config, subresource);
+        ObjectNode relevant = SubresourceFields.relevant(config, schema, subresource);
         ConfigCheck.check(relevant, schema);
         ObjectNode before = live == null ? Json.object() : live;
         ManagedEntries entries = entries(live, relevant, schema, subresource, now);

@@ -2,7 +2,10 @@ package dev.troupe.api.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.schema.Schema;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The fields that an apply to a subresource may change, and which the manager then owns. */
 final class SubresourceFields {
@@ -15,14 +18,13 @@ final class SubresourceFields {
     private SubresourceFields() {}
 
     /**
-     * The part of the configuration that the endpoint may change, without nulls, which own nothing.
+     * The part of the configuration that the endpoint may change, without the nulls that own nothing.
      *
      * @param subresource empty for the object itself
      */
-    static ObjectNode relevant(ObjectNode config, String subresource) {
+    static ObjectNode relevant(ObjectNode config, Schema schema, String subresource) {
         ObjectNode relevant = config.deepCopy();
         switch (subresource) {
-            case "" -> relevant.remove("status");
             case "status" -> relevant.retain("apiVersion", "kind", "metadata", "status");
             case "ephemeralcontainers" -> spec(relevant, List.of("ephemeralContainers"));
             case RESIZE -> {
@@ -37,7 +39,7 @@ final class SubresourceFields {
             }
             default -> {}
         }
-        dropNulls(relevant);
+        dropNulls(relevant, schema, List.of());
         return relevant;
     }
 
@@ -51,11 +53,36 @@ final class SubresourceFields {
         }
     }
 
-    private static void dropNulls(JsonNode node) {
+    /** A null stays only for a declared scalar: the manager then owns the field, and wants it to have no value. */
+    private static void dropNulls(JsonNode node, @Nullable Schema schema, List<String> keys) {
         if (node instanceof ObjectNode object) {
-            object.properties().removeIf(field -> field.getValue().isNull());
+            object.properties()
+                    .removeIf(field -> field.getValue().isNull()
+                            && (keys.contains(field.getKey()) || !isScalar(schema, field.getKey())));
+            for (Map.Entry<String, JsonNode> field : object.properties()) {
+                dropNulls(
+                        field.getValue(),
+                        schema == null ? null : OwnershipUnit.field(schema, field.getKey()),
+                        field.getKey().equals("metadata") ? IDENTITY : List.of());
+            }
+        } else {
+            for (JsonNode element : node) {
+                dropNulls(
+                        element,
+                        schema == null ? null : schema.items(),
+                        schema == null ? List.of() : schema.listMapKeys());
+            }
         }
-        node.forEach(SubresourceFields::dropNulls);
+    }
+
+    /** Without times, since clients in Go send null for each time that they have not set. */
+    private static boolean isScalar(@Nullable Schema parent, String name) {
+        Schema field = parent == null ? null : parent.properties().get(name);
+        return field != null
+                && switch (field.type()) {
+                    case STRING, INTEGER, NUMBER, BOOLEAN, INT_OR_STRING, QUANTITY, BYTES -> true;
+                    case OBJECT, MAP, ARRAY, ANY, TIME, MICRO_TIME -> false;
+                };
     }
 
     /**

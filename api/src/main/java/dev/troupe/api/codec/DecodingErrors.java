@@ -12,12 +12,21 @@ final class DecodingErrors {
     /** The maximum number of reported errors. */
     static final int MAX_STRICT = 100;
 
+    private final List<String> unknown = new ArrayList<>();
     private @Nullable Set<String> strict;
     private @Nullable String first;
     private List<String> duplicateKeys = List.of();
 
     void unknownField(DocumentPosition place, String name) {
         addStrict("unknown field " + GoQuote.quote(place.path(name)));
+        if (unknown.size() < MAX_STRICT) {
+            unknown.add(place.path(name));
+        }
+    }
+
+    /** The paths of the fields that the schema does not have. */
+    List<String> unknown() {
+        return unknown;
     }
 
     void duplicateField(DocumentPosition place, String name) {

@@ -8,6 +8,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
 import dev.troupe.api.LoneSurrogates;
+import dev.troupe.api.apply.ConfigCheck;
 import dev.troupe.api.schema.Schemas;
 import dev.troupe.api.schema.TypeSchema;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class ObjectDecoder {
      * Reads one object.
      *
      * @param contentType the {@code Content-Type} header, null for JSON; in {@code application/apply-patch+yaml} zeros
-     *     stay, because the manager owns these fields
+     *     and the nulls of scalars stay, because the manager owns these fields
      * @param schemaName the expected type, {@code io.k8s.api.core.v1.Pod}
      * @throws ApiException 400 or 415, in Kubernetes' wording
      * @throws IllegalArgumentException if there is no such type
@@ -163,6 +164,9 @@ public final class ObjectDecoder {
         } catch (IOException e) {
             throw unrecognised(type, syntax(e, body), body);
         }
+        if (reading.keepZeros()) {
+            checkApplied(object, type, problems);
+        }
         TypeMeta meta = TypeMeta.of(object).orElse(TypeMeta.of(type));
         if (!meta.fits(type)) {
             throw misfit(meta, type, body);
@@ -173,6 +177,19 @@ public final class ObjectDecoder {
         }
         List<String> warnings = validation == FieldValidation.WARN ? problems.warnings() : List.of();
         return new Decoded(stamped(object, type), warnings);
+    }
+
+    /** A configuration must name its type. Nobody could own unknown fields, so these are always refused. */
+    private static void checkApplied(ObjectNode config, TypeSchema type, DecodingErrors problems) {
+        TypeMeta meta = TypeMeta.of(config);
+        if (meta.apiVersion().isEmpty() || meta.kind().isEmpty()) {
+            String groupVersion = meta.apiVersion().contains("/") ? meta.apiVersion() : '/' + meta.apiVersion();
+            throw ApiException.badRequest("invalid object type: " + groupVersion + ", Kind=" + meta.kind());
+        }
+        // The format of a custom kind reports them together with those that only it can find.
+        if (!problems.unknown().isEmpty() && !type.isOpen() && meta.fits(type)) {
+            throw ConfigCheck.undeclared(config, problems.unknown());
+        }
     }
 
     /** The same object with the type's apiVersion and kind as first fields. */

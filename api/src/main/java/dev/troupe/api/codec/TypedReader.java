@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.schema.FieldSchema;
@@ -20,6 +21,7 @@ final class TypedReader {
     private final DecodingErrors problems;
     private final DocumentPosition place = new DocumentPosition();
     private final ScalarReader scalars;
+    private final boolean keepZeros;
 
     /**
      * @param keepZeros whether to keep values that Go would omit
@@ -27,6 +29,7 @@ final class TypedReader {
     TypedReader(JsonParser in, DecodingErrors problems, boolean keepZeros) {
         this.in = in;
         this.problems = problems;
+        this.keepZeros = keepZeros;
         this.scalars = new ScalarReader(in, problems, place, keepZeros);
     }
 
@@ -69,7 +72,7 @@ final class TypedReader {
             seen |= bit;
             place.enterField(type, field);
             in.nextToken();
-            JsonNode value = value(field, depth);
+            JsonNode value = isAppliedNull(field) ? NullNode.getInstance() : value(field, depth);
             place.leave();
             if (value == null) {
                 node.remove(name);
@@ -78,6 +81,16 @@ final class TypedReader {
             }
         }
         return node;
+    }
+
+    /** A manager that applies null for a scalar owns the field, as it would with a zero. */
+    private boolean isAppliedNull(FieldSchema field) {
+        return keepZeros
+                && in.currentToken() == JsonToken.VALUE_NULL
+                && switch (field.type()) {
+                    case STRING, INTEGER, NUMBER, BOOLEAN, INT_OR_STRING, QUANTITY, BYTES -> true;
+                    case OBJECT, MAP, ARRAY, ANY, TIME, MICRO_TIME -> false;
+                };
     }
 
     /** The value at the current token; null if the field must be omitted. */

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a JSON patch: a list of operations on paths of one tree. It is applied completely or not at all, since it
- * changes a copy that is discarded after an error. As in kube-apiserver, the root cannot be replaced or removed.
+ * changes a copy that is discarded after an error. As in kube-apiserver, a missing member of an object counts as null,
+ * except for its removal, and the root can only be replaced and tested.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>
  */
@@ -22,7 +23,7 @@ final class JsonPatch {
      */
     private static final int MAX_COPIED_NODES = 500_000;
 
-    private final ObjectNode root;
+    private ObjectNode root;
     private int copiedNodes;
 
     /**
@@ -43,8 +44,12 @@ final class JsonPatch {
     }
 
     private void apply(JsonNode operation) {
-        PatchPath path = PatchPath.of(text(operation, "path"));
         JsonNode value = operation.get("value");
+        if (text(operation, "path").isEmpty()) {
+            applyToRoot(text(operation, "op"), required(value));
+            return;
+        }
+        PatchPath path = PatchPath.of(text(operation, "path"));
         switch (text(operation, "op")) {
             case "add" -> add(path, required(value));
             case "remove" -> remove(path);
@@ -60,18 +65,28 @@ final class JsonPatch {
         }
     }
 
+    private void applyToRoot(String operation, JsonNode value) {
+        if (operation.equals("replace") && value instanceof ObjectNode object) {
+            root = object;
+        } else if (!operation.equals("test") || !JsonEquality.same(root, value)) {
+            throw Unprocessable.patch();
+        }
+    }
+
     private void test(PatchPath path, JsonNode expected) {
-        JsonNode actual = path.parent(root) instanceof JsonNode parent ? path.child(parent) : null;
-        boolean bothAbsent = actual == null && expected.isNull();
-        if (!bothAbsent && !JsonEquality.same(actual, expected)) {
+        if (!JsonEquality.same(get(path), expected)) {
+            throw Unprocessable.patch();
+        }
+    }
+
+    private static void checkDepth(PatchPath path, JsonNode value) {
+        if (path.length() + depth(value, 0) > Json.MAX_NESTING_DEPTH) {
             throw Unprocessable.patch();
         }
     }
 
     private void add(PatchPath path, JsonNode value) {
-        if (path.length() + depth(value, 0) > Json.MAX_NESTING_DEPTH) {
-            throw Unprocessable.patch();
-        }
+        checkDepth(path, value);
         JsonNode parent = parentOf(path);
         if (parent instanceof ObjectNode object) {
             object.set(path.last(), value);
@@ -83,10 +98,8 @@ final class JsonPatch {
     }
 
     private void replace(PatchPath path, JsonNode value) {
+        checkDepth(path, value);
         JsonNode parent = parentOf(path);
-        if (path.child(parent) == null) {
-            throw Unprocessable.patch();
-        }
         if (parent instanceof ArrayNode array) {
             array.set(path.index(array.size()), value);
         } else {
@@ -115,11 +128,12 @@ final class JsonPatch {
     }
 
     private JsonNode get(PatchPath path) {
-        JsonNode value = path.child(parentOf(path));
-        if (value == null) {
+        JsonNode parent = parentOf(path);
+        JsonNode value = path.child(parent);
+        if (value == null && parent.isArray()) {
             throw Unprocessable.patch();
         }
-        return value;
+        return required(value);
     }
 
     private JsonNode parentOf(PatchPath path) {

@@ -29,6 +29,9 @@ final class StrategicList {
     /** The elements by key: first those of the original list in its order, then new ones in the patch's order. */
     private final Map<JsonNode, JsonNode> elements = new LinkedHashMap<>();
 
+    /** Further objects with the key of an earlier one. A patch changes only the first, but moves and deletes all. */
+    private final Map<JsonNode, List<JsonNode>> repeated = new HashMap<>();
+
     /** The number of elements without a key, which no patch can refer to; they keep their positions. */
     private int anonymous;
 
@@ -69,13 +72,21 @@ final class StrategicList {
     }
 
     private ArrayNode merge(ArrayNode original, ArrayNode patch, @Nullable ArrayNode order) {
-        if (!isReplaced(patch)) {
+        boolean replaced = isReplaced(patch);
+        if (!replaced) {
             original.forEach(this::addOriginal);
         }
-        deleteMarked(patch);
+        int deleted = deleteMarked(patch);
         List<JsonNode> serverOrder = new ArrayList<>(elements.keySet());
-        Set<JsonNode> patched = mergeUnmarked(patch);
+        Set<JsonNode> patched =
+                replaced || original.isEmpty() ? addUnmarked(patch, replaced || order != null) : mergeUnmarked(patch);
         if (order != null) {
+            // As in Kubernetes, new elements that take the places of deleted ones follow those that the order omits.
+            elements.keySet().stream()
+                    .skip(serverOrder.size())
+                    .limit(deleted)
+                    .toList()
+                    .forEach(serverOrder::add);
             // Elements in the client's order count as patched, even if the patch does not change them.
             patched = new LinkedHashSet<>();
             for (JsonNode element : order) {
@@ -90,12 +101,12 @@ final class StrategicList {
 
     private void addOriginal(JsonNode element) {
         JsonNode key = mergeKey == null ? element : element.get(mergeKey);
-        if (key == null) {
-            elements.put(anonymousKey(), element);
-        } else {
-            // A second object with the same key cannot be distinguished from the first, and stays unchanged.
-            JsonNode known = comparable(key);
-            elements.put(mergeKey != null && elements.containsKey(known) ? anonymousKey() : known, element);
+        add(key == null ? anonymousKey() : comparable(key), element);
+    }
+
+    private void add(JsonNode key, JsonNode element) {
+        if (elements.putIfAbsent(key, element) != null && mergeKey != null) {
+            repeated.computeIfAbsent(key, first -> new ArrayList<>()).add(element);
         }
     }
 
@@ -113,18 +124,42 @@ final class StrategicList {
         return false;
     }
 
-    private void deleteMarked(ArrayNode patch) {
+    /** Returns the number of deleted elements. */
+    private int deleteMarked(ArrayNode patch) {
+        int deleted = 0;
         for (JsonNode element : patch) {
             if (element instanceof ObjectNode object) {
                 PatchDirective directive = PatchDirective.of(object);
                 if (directive == PatchDirective.MERGE) {
                     throw ApiException.badRequest("merging lists cannot yet be specified in the patch");
                 }
-                if (directive == PatchDirective.DELETE) {
-                    elements.remove(keyOf(element));
+                if (directive == PatchDirective.DELETE && elements.remove(keyOf(element)) != null) {
+                    List<JsonNode> further = repeated.remove(keyOf(element));
+                    deleted += 1 + (further == null ? 0 : further.size());
                 }
             }
         }
+        return deleted;
+    }
+
+    /**
+     * As {@link #mergeUnmarked}, for a new list. It keeps all objects with the same key, such as a port for TCP and UDP.
+     *
+     * @param sorted whether these follow each other
+     */
+    private Set<JsonNode> addUnmarked(ArrayNode patch, boolean sorted) {
+        if (mergeKey == null) {
+            return mergeUnmarked(patch);
+        }
+        Set<JsonNode> keys = new LinkedHashSet<>();
+        for (JsonNode element : patch) {
+            if (element instanceof ObjectNode object && PatchDirective.of(object) == null) {
+                JsonNode key = keys.contains(keyOf(element)) && !sorted ? anonymousKey() : keyOf(element);
+                add(key, StrategicMerge.merge(Json.object(), object, schema.items()));
+                keys.add(key);
+            }
+        }
+        return keys;
     }
 
     /** Merges the elements without a directive and returns their keys. */
@@ -157,13 +192,17 @@ final class StrategicList {
         for (JsonNode key : patched) {
             int place = places.getOrDefault(key, -1);
             while (next < others.size() && places.getOrDefault(others.get(next), -1) < place) {
-                result.add(elements.get(others.get(next)));
+                addTo(result, others.get(next));
                 next++;
             }
-            result.add(elements.get(key));
+            addTo(result, key);
         }
-        others.subList(next, others.size()).forEach(key -> result.add(elements.get(key)));
+        others.subList(next, others.size()).forEach(key -> addTo(result, key));
         return result;
+    }
+
+    private void addTo(ArrayNode result, JsonNode key) {
+        result.add(elements.get(key)).addAll(repeated.getOrDefault(key, List.of()));
     }
 
     /** The order must contain all elements that the patch changes, in the same sequence. */

@@ -3,11 +3,13 @@ package dev.troupe.api.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Resources;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Validates ObjectMeta, which every object has. */
@@ -15,6 +17,16 @@ final class MetadataRules {
     static final int ANNOTATIONS_MAX_BYTES = 256 * 1024;
 
     private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
+
+    /** As in Kubernetes, finalizers need no domain in these groups. */
+    private static final Set<String> ANY_FINALIZER_GROUPS = Set.of(
+            "admissionregistration.k8s.io",
+            "apiextensions.k8s.io",
+            "apiregistration.k8s.io",
+            "coordination.k8s.io",
+            "node.k8s.io",
+            "policy");
+
     private static final List<String> SYSTEM_FIELDS =
             List.of("name", "namespace", "uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds");
 
@@ -25,15 +37,15 @@ final class MetadataRules {
         JsonNode metadata = Fields.object(object, "metadata");
         names(names, metadata, errors);
         namespace(kind, metadata, errors);
-        changeable(metadata, errors);
+        changeable(kind, metadata, errors);
     }
 
     /** Checks the metadata that may change, also in a write of the status. */
-    static void changeable(JsonNode metadata, Errors errors) {
+    static void changeable(KindDefinition kind, JsonNode metadata, Errors errors) {
         LabelRules.labels(metadata, "labels", Path.METADATA.child("labels"), errors);
         annotations(metadata, Path.METADATA.child("annotations"), errors);
         owners(metadata, errors);
-        finalizers(metadata, errors);
+        finalizers(metadata, needsDomains(kind), errors);
     }
 
     private static void names(NameRule rule, JsonNode metadata, Errors errors) {
@@ -113,7 +125,26 @@ final class MetadataRules {
         }
     }
 
-    private static void finalizers(JsonNode metadata, Errors errors) {
+    private static boolean needsDomains(KindDefinition kind) {
+        return kind.custom() == null
+                && !ANY_FINALIZER_GROUPS.contains(kind.group())
+                && !kind.resource().equals(Resources.EVENTS);
+    }
+
+    /** The warnings about the finalizers that a write adds to a custom object. */
+    static List<String> finalizerWarnings(JsonNode old, JsonNode next) {
+        Set<String> added = new TreeSet<>();
+        next.path("metadata").path("finalizers").forEach(each -> added.add(each.asText()));
+        old.path("metadata").path("finalizers").forEach(each -> added.remove(each.asText()));
+        return added.stream()
+                .filter(name -> name.indexOf('/') < 0 && !STANDARD_FINALIZERS.contains(name))
+                .map(name -> "metadata.finalizers: \"" + name + "\": prefer a domain-qualified finalizer name"
+                        + (name.indexOf('.') < 0 ? "" : " including a path (/)")
+                        + " to avoid accidental conflicts with other finalizer writers")
+                .toList();
+    }
+
+    private static void finalizers(JsonNode metadata, boolean needsDomains, Errors errors) {
         JsonNode finalizers = Fields.list(metadata, "finalizers");
         Path path = Path.METADATA.child("finalizers");
         boolean orphan = false;
@@ -122,7 +153,9 @@ final class MetadataRules {
         for (JsonNode element : finalizers) {
             String finalizer = Fields.text(element);
             errors.invalid(path, finalizer, Names.qualified(finalizer));
-            standardFinalizer(finalizer, path.index(i++), errors);
+            if (needsDomains) {
+                standardFinalizer(finalizer, path.index(i++), errors);
+            }
             orphan |= finalizer.equals("orphan");
             foreground |= finalizer.equals("foregroundDeletion");
         }

@@ -1,6 +1,7 @@
 package dev.troupe.api.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
@@ -115,6 +116,11 @@ public final class ObjectWarnings {
                 ? List.of("child pods are preserved by default when jobs are deleted; set propagationPolicy=Background"
                         + " to remove them or set propagationPolicy=Orphan to suppress this warning")
                 : List.of();
+    }
+
+    /** The warnings for a write of a custom object; {@code old} is null for a new one. */
+    public static List<String> custom(@Nullable JsonNode old, JsonNode next) {
+        return MetadataRules.finalizerWarnings(old == null ? MissingNode.getInstance() : old, next);
     }
 
     /** Warnings that apply to every object of a kind. */

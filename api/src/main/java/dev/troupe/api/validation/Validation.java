@@ -135,7 +135,7 @@ public final class Validation {
     public static List<FieldError> status(KindDefinition kind, ObjectNode old, ObjectNode next) {
         Errors errors = new Errors(old);
         MetadataRules.update(old, next, errors);
-        MetadataRules.changeable(Fields.object(next, "metadata"), errors);
+        MetadataRules.changeable(kind, Fields.object(next, "metadata"), errors);
         of(kind).status(old, next, errors);
         return errors.toList();
     }

@@ -199,16 +199,14 @@ class ServerSideApplyTest {
     }
 
     @Test
-    void theStatusIsAppliedThroughItsSubresourceOnly() {
+    void anApplyOfTheStatusLeavesTheSpec() {
         String config = """
-                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": {"restartPolicy": "Never"},
-                 "status": {"phase": "Running"}}
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": {"restartPolicy": "Never"}}
                 """;
         ObjectNode live = apply(null, config, TestSchema.POD, "a", false, FIRST);
-        assertThat(live.has("status")).isFalse();
         ObjectNode status = ServerSideApply.apply(
                 live,
-                (ObjectNode) Json.read(config.replace("Never", "Always")),
+                (ObjectNode) Json.read(config.replace("Never\"}", "Always\"}, \"status\": {\"phase\": \"Running\"}")),
                 TestSchema.POD,
                 "a",
                 false,

@@ -197,7 +197,8 @@ class YamlDecodingTest {
 
     @Test
     void keepsZerosThatAreApplied() {
-        byte[] body = "spec: {hostNetwork: false, nodeSelector: {}}".getBytes(StandardCharsets.UTF_8);
+        byte[] body = "{apiVersion: v1, kind: Pod, spec: {hostNetwork: false, nodeSelector: {}}}"
+                .getBytes(StandardCharsets.UTF_8);
         assertThat(decoder.decode(body, "application/apply-patch+yaml", POD, FieldValidation.STRICT)
                         .object()
                         .path("spec"))

@@ -36,6 +36,9 @@ class JsonPatchTest {
                 "{\"a/b\":1,\"m~n\":2} | [{\"op\":\"remove\",\"path\":\"/a~1b\"},{\"op\":\"test\",\"path\":\"/m~0n\",\"value\":2}] | {\"m~n\":2}",
                 "{\"~1\":1} | [{\"op\":\"remove\",\"path\":\"/~01\"}] | {}",
                 "{\"\":1} | [{\"op\":\"remove\",\"path\":\"/\"}] | {}",
+                "{\"a\":{}} | [{\"op\":\"replace\",\"path\":\"/a/b\",\"value\":1}] | {\"a\":{\"b\":1}}",
+                "{} | [{\"op\":\"copy\",\"from\":\"/a\",\"path\":\"/b\"}] | {\"b\":null}",
+                "{\"a\":1} | [{\"op\":\"test\",\"path\":\"\",\"value\":{\"a\":1}},{\"op\":\"replace\",\"path\":\"\",\"value\":{\"b\":2}}] | {\"b\":2}",
                 "{} | [] | {}"
             })
     void applies(String target, String patch, String result) {
@@ -51,7 +54,9 @@ class JsonPatchTest {
                 "[{\"op\":\"remove\",\"path\":\"/list/7\"}]",
                 "[{\"op\":\"remove\",\"path\":\"/list/-\"}]",
                 "[{\"op\":\"remove\",\"path\":\"/list/x\"}]",
-                "[{\"op\":\"replace\",\"path\":\"/absent\",\"value\":1}]",
+                "[{\"op\":\"replace\",\"path\":\"/absent/deep\",\"value\":1}]",
+                "[{\"op\":\"replace\",\"path\":\"/list/2\",\"value\":1}]",
+                "[{\"op\":\"test\",\"path\":\"/absent/deep\",\"value\":null}]",
                 "[{\"op\":\"add\",\"path\":\"/absent/deep\",\"value\":1}]",
                 "[{\"op\":\"add\",\"path\":\"/a/deep\",\"value\":1}]",
                 "[{\"op\":\"add\",\"path\":\"/list/9\",\"value\":1}]",

@@ -27,6 +27,11 @@ class StrategicMergeTest {
                     replaces lists without a strategy | {"tolerations":[{"key":"a"}]} | {"tolerations":[{"key":"b"}]} | {"tolerations":[{"key":"b"}]}
                     replaces plain argument lists | {"containers":[{"name":"a","args":["1","2"]}]} | {"containers":[{"name":"a","args":["3"]}]} | {"containers":[{"name":"a","args":["3"]}]}
                     deletes an element | {"containers":[{"name":"a"},{"name":"b"}]} | {"containers":[{"name":"a","$patch":"delete"}]} | {"containers":[{"name":"b"}]}
+                    deletes all with the key | {"containers":[{"name":"a"},{"name":"b"},{"name":"a"}]} | {"containers":[{"name":"a","$patch":"delete"}]} | {"containers":[{"name":"b"}]}
+                    changes the first with the key, and moves all | {"containers":[{"name":"a"},{"name":"b"},{"name":"a"}]} | {"containers":[{"name":"a","image":"i"}]} | {"containers":[{"name":"a","image":"i"},{"name":"a"},{"name":"b"}]}
+                    a new list keeps equal keys | {"containers":[{"name":"a"}]} | {"containers":[{"name":"a","ports":[{"containerPort":53},{"containerPort":80},{"containerPort":53,"protocol":"UDP"}]}]} | {"containers":[{"name":"a","ports":[{"containerPort":53},{"containerPort":80},{"containerPort":53,"protocol":"UDP"}]}]}
+                    a replaced list keeps equal keys | {"containers":[{"name":"b"}]} | {"containers":[{"name":"a"},{"name":"a","image":"i"},{"$patch":"replace"}]} | {"containers":[{"name":"a"},{"name":"a","image":"i"}]}
+                    a new element for a deleted one follows the others | {"containers":[{"name":"a"},{"name":"b"}]} | {"$setElementOrder/containers":[{"name":"n"}],"containers":[{"name":"n"},{"name":"a","$patch":"delete"}]} | {"containers":[{"name":"b"},{"name":"n"}]}
                     deleting an absent element is nothing | {"containers":[{"name":"a"}]} | {"containers":[{"name":"c","$patch":"delete"}]} | {"containers":[{"name":"a"}]}
                     replaces a list by directive | {"containers":[{"name":"a"},{"name":"b"}]} | {"containers":[{"name":"c"},{"$patch":"replace"}]} | {"containers":[{"name":"c"}]}
                     empties a list by directive | {"containers":[{"name":"a"}]} | {"containers":[{"$patch":"replace"}]} | {"containers":[]}

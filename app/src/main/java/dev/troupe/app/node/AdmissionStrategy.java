@@ -1,10 +1,8 @@
 package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.expression.admission.ExpressionRules;
-import dev.troupe.resource.plan.DescribedStrategy;
 import dev.troupe.resource.plan.ResourceStrategy;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -17,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 record AdmissionStrategy(BiFunction<@Nullable JsonNode, JsonNode, List<FieldError>> errors)
         implements ResourceStrategy {
-    private static final ResourceStrategy STATUS = new DescribedStrategy(true);
-
     static final AdmissionStrategy WEBHOOKS = new AdmissionStrategy(ExpressionRules::ofWebhooks);
     static final AdmissionStrategy POLICY = new AdmissionStrategy(ExpressionRules::ofPolicy);
 
@@ -30,10 +26,5 @@ record AdmissionStrategy(BiFunction<@Nullable JsonNode, JsonNode, List<FieldErro
     @Override
     public List<FieldError> validate(@Nullable JsonNode before, JsonNode next) {
         return errors.apply(before, next);
-    }
-
-    @Override
-    public void prepareStatusUpdate(ObjectNode current, ObjectNode next) {
-        STATUS.prepareStatusUpdate(current, next);
     }
 }

@@ -12,7 +12,6 @@ import dev.troupe.resource.custom.DefinitionStrategy;
 import dev.troupe.resource.namespace.NamespaceController;
 import dev.troupe.resource.namespace.NamespaceStrategy;
 import dev.troupe.resource.plan.Allocator;
-import dev.troupe.resource.plan.DescribedStrategy;
 import dev.troupe.resource.plan.ResourceStrategy;
 import dev.troupe.resource.rbac.CertificateRequestStrategy;
 import dev.troupe.resource.rbac.RbacStrategy;
@@ -76,10 +75,8 @@ final class KindRegistry {
                 Map.entry(Resources.PERSISTENT_VOLUMES, ProtectedStrategy.volumes()),
                 Map.entry(Resources.PERSISTENT_VOLUME_CLAIMS, new ClaimStrategy()),
                 Map.entry(Resources.VOLUME_ATTRIBUTES_CLASSES, ProtectedStrategy.attributesClasses()),
-                Map.entry(Resources.VOLUME_ATTACHMENTS, new DescribedStrategy(false)),
-                Map.entry(Resources.FLOW_SCHEMAS, new DescribedStrategy(true)),
-                Map.entry(Resources.PRIORITY_LEVEL_CONFIGURATIONS, new DescribedStrategy(true)),
-                Map.entry("resourceclaims.resource.k8s.io", new DescribedStrategy(false)),
+                Map.entry(Resources.FLOW_SCHEMAS, ResourceStrategy.COUNTED),
+                Map.entry(Resources.PRIORITY_LEVEL_CONFIGURATIONS, ResourceStrategy.COUNTED),
                 Map.entry("deviceclasses.resource.k8s.io", ResourceStrategy.COUNTED),
                 Map.entry("resourceslices.resource.k8s.io", ResourceStrategy.COUNTED),
                 Map.entry(Resources.PRIORITY_CLASSES, ResourceStrategy.COUNTED),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -72,6 +73,22 @@ class MessagesTest {
             JsonNode written = CBOR.readTree(serialization.serialize(message).get());
             assertThat(JSON.readTree(written.toString())).isEqualTo(write);
         }
+    }
+
+    /** Earlier versions ignore the object as it was before admission, as they do any field that they do not know. */
+    @Test
+    void aCreateCarriesTheObjectAsItWasSent() throws IOException {
+        ObjectNode write = (ObjectNode) samples("object-write-1.json")
+                .valueStream()
+                .filter(each -> each.at("/request/@type").asText().equals("create"))
+                .findFirst()
+                .orElseThrow();
+        write.withObject("/request/sent").put("kind", "Pod");
+        ObjectNode later = write.deepCopy();
+        later.withObject("/request").put("ofTomorrow", true);
+        Object message = read(CBOR.writeValueAsBytes(later), "object-write");
+        JsonNode written = CBOR.readTree(serialization.serialize(message).get());
+        assertThat(JSON.readTree(written.toString())).isEqualTo(write);
     }
 
     @Test

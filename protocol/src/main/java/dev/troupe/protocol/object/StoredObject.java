@@ -141,8 +141,23 @@ public record StoredObject(
      */
     public int copyJson(TextGaps missing, byte[] target, int at) {
         int split = metadataStart();
-        int next = append(body, 0, split, target, at);
-        next = append(RESOURCE_VERSION, 0, RESOURCE_VERSION.length, target, next);
+        return copyRest(split, missing, target, append(body, 0, split, target, at));
+    }
+
+    /** As {@link #copyJson}, without apiVersion and kind. */
+    public int copyJsonWithoutType(TextGaps missing, byte[] target, int at) {
+        target[at] = '{';
+        return copyRest(metadataStart(), missing, target, append(METADATA, 0, METADATA.length, target, at + 1));
+    }
+
+    /** The length of {@link #json()} without apiVersion and kind, in bytes. */
+    public int jsonLengthWithoutType() {
+        return jsonLength() - metadataStart() + METADATA.length + 1;
+    }
+
+    /** Copies the resourceVersion, and the body from the first field of its metadata on. */
+    private int copyRest(int split, TextGaps missing, byte[] target, int at) {
+        int next = append(RESOURCE_VERSION, 0, RESOURCE_VERSION.length, target, at);
         int end = next + digits();
         long rest = revision;
         for (int i = end - 1; i >= next; i--) {

@@ -1,5 +1,6 @@
 package dev.troupe.protocol.object;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,7 +28,7 @@ public sealed interface WriteRequest {
     /** The same request with other options; it shares the trees of this one. */
     default WriteRequest with(WriteOptions options) {
         return switch (this) {
-            case Create create -> new Create(create.key(), create.object(), options);
+            case Create create -> new Create(create.key(), create.object(), options, create.sent());
             case Update update -> new Update(update.key(), update.subresource(), update.object(), options);
             case Patch patch -> new Patch(patch.key(), patch.subresource(), patch.type(), patch.body(), options);
             case Delete delete ->
@@ -45,7 +46,7 @@ public sealed interface WriteRequest {
     default WriteRequest asDryRun() {
         WriteOptions dry = options().asDryRun();
         return switch (this) {
-            case Create create -> new Create(create.key(), create.object().deepCopy(), dry);
+            case Create create -> new Create(create.key(), create.object().deepCopy(), dry, create.sent());
             case Update update ->
                 new Update(update.key(), update.subresource(), update.object().deepCopy(), dry);
             case Patch patch -> patch.with(dry);
@@ -53,8 +54,25 @@ public sealed interface WriteRequest {
         };
     }
 
-    /** Creates an object. {@code object} has passed the decoder and has the name of the key. */
-    record Create(ResourceKey key, ObjectNode object, WriteOptions options) implements WriteRequest {}
+    /**
+     * Creates an object.
+     *
+     * @param object has passed the decoder and has the name of the key
+     * @param sent the object before admission, whose fields the creator owns; null if it is {@code object}. Nobody
+     *     changes it
+     */
+    record Create(
+            ResourceKey key,
+            ObjectNode object,
+            WriteOptions options,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            ObjectNode sent)
+            implements WriteRequest {
+        public Create(ResourceKey key, ObjectNode object, WriteOptions options) {
+            this(key, object, options, null);
+        }
+    }
 
     /**
      * Replaces an object.

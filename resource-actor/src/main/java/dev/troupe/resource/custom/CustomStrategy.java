@@ -1,12 +1,16 @@
 package dev.troupe.resource.custom;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.validation.ObjectWarnings;
 import dev.troupe.resource.plan.ResourceStrategy;
 import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The strategy of the objects of a custom kind. */
 public final class CustomStrategy implements ResourceStrategy {
@@ -34,6 +38,11 @@ public final class CustomStrategy implements ResourceStrategy {
         if (kind.subresource("status") != null) {
             object.remove("status");
         }
+    }
+
+    @Override
+    public List<String> warnings(@Nullable JsonNode before, JsonNode next) {
+        return ObjectWarnings.custom(before, next);
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.object.Admission;
 import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
 
 /**
  * The result of a request before admission has changed it. As in Kubernetes, its fields have owners, and what admission
@@ -19,6 +20,15 @@ final class Drafts {
     static boolean isDraft(WriteOptions options) {
         Admission admission = options.admission();
         return admission != null && (admission.isPending() || admission.object() != null);
+    }
+
+    /** Whether the request only asks what a new object would look like. */
+    static boolean isPreview(WriteRequest request) {
+        Admission admission = request.options().admission();
+        return request instanceof WriteRequest.Create
+                && request.options().dryRun()
+                && admission != null
+                && admission.isPending();
     }
 
     /** What admission has made of the draft, with the owners of the draft; the draft itself if it has changed nothing. */

@@ -126,7 +126,9 @@ public final class ObjectEngine {
         return before == null ? List.of() : rules.released(before, next);
     }
 
-    private Decision settled(@Nullable StoredObject current, WriteRequest request, Instant now) {
+    private Decision settled(@Nullable StoredObject stored, WriteRequest request, Instant now) {
+        // As in Kubernetes, policies and webhooks decide about a new object before its name is found to be taken.
+        StoredObject current = Drafts.isPreview(request) ? null : stored;
         if (request.options().deadline().isBefore(now)) {
             throw ApiException.timeout("the request's deadline has passed before it was executed", 1);
         }
@@ -170,13 +172,24 @@ public final class ObjectEngine {
             throw ApiException.alreadyExists(create.key());
         }
         ObjectNode object = create.object();
-        if (!object.path("metadata").path("resourceVersion").asText("").isEmpty()) {
-            throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
+        if (!create.options().dryRun()) {
+            Preconditions.refuseVersion(object);
         }
+        ObjectNode sent = (create.sent() == null ? object : create.sent()).deepCopy();
         List<String> warnings = complete(object, create, now);
-        track(null, object, create.options(), "", now);
+        Drafts.own(object, ownersOfNew(sent, create.options(), now));
         return JournalEntries.warn(
                 JournalEntries.created(create.key(), object, create.options(), "create", now), warnings);
+    }
+
+    /** As in Kubernetes, the creator owns what it has sent and the defaults, but nothing that the cluster has added. */
+    private JsonNode ownersOfNew(ObjectNode sent, WriteOptions options, Instant now) {
+        format.complete(sent);
+        if (kind.subresource(STATUS) != null) {
+            sent.remove(STATUS);
+        }
+        track(null, sent, options, "", now);
+        return sent.path("metadata").path("managedFields");
     }
 
     /** Completes and validates a new object from a client, and returns the warnings for the client. */
@@ -207,10 +220,14 @@ public final class ObjectEngine {
         Patching.Patched patched = patching.apply(
                 format.renewed(Renewal.tree(current, patch.options().renewal())), patch, now);
         Patching.checkName(patch.key(), patched.object());
-        Decision decision = patch.type() == PatchType.APPLY
-                ? applied(current, before, patch, patched.object(), now)
-                : change(current, before, patch, patched.object(), "patch", now);
-        return JournalEntries.warn(decision, patched.warnings());
+        try {
+            Decision decision = patch.type() == PatchType.APPLY
+                    ? applied(current, before, patch, patched.object(), now)
+                    : change(current, before, patch, patched.object(), "patch", now);
+            return JournalEntries.warn(decision, patched.warnings());
+        } catch (ApiException refusal) {
+            throw refusal.withWarnings(patched.warnings());
+        }
     }
 
     /** Server-side apply to an object that does not exist creates it. */
@@ -326,19 +343,7 @@ public final class ObjectEngine {
             Instant now) {
         warnings.clear(); // those of a draft
         boolean isStatus = subresource.equals(STATUS);
-        ObjectNode next;
-        if (isStatus) {
-            next = withStatus(before, body);
-        } else {
-            next = subresource.isEmpty() ? wholeObject(before, body) : before.deepCopy();
-            if (subresource.equals("approval")) {
-                // As in Kubernetes, a decision about a certificate also writes metadata.
-                ObjectMetaFields.take(before, next, body);
-            }
-            if (!subresource.isEmpty()) {
-                rules.applySubresource(current.key(), subresource, next, body, now);
-            }
-        }
+        ObjectNode next = new WritableParts(kind, rules).take(current.key(), before, subresource, body, now);
         GatedFields.drop(kind, before, next);
         format.complete(next);
         format.emptyParts().removeAdded(before, next);
@@ -355,24 +360,6 @@ public final class ObjectEngine {
             claim(before, next);
         }
         return next;
-    }
-
-    /** As in Kubernetes, a write of the status also writes metadata. */
-    private ObjectNode withStatus(ObjectNode before, ObjectNode body) {
-        ObjectNode next = before.deepCopy();
-        ObjectMetaFields.take(before, next, body);
-        replace(next, STATUS, body.get(STATUS));
-        rules.prepareStatusUpdate(before, next);
-        return next;
-    }
-
-    private ObjectNode wholeObject(ObjectNode before, ObjectNode body) {
-        ObjectMetaFields.preserve(before, body);
-        if (kind.subresource(STATUS) != null) {
-            replace(body, STATUS, before.get(STATUS));
-        }
-        rules.prepareUpdate(before, body);
-        return body;
     }
 
     private void track(
@@ -393,14 +380,6 @@ public final class ObjectEngine {
     private void refuse(List<FieldError> errors, String name) {
         if (isFinal && !errors.isEmpty()) {
             throw ApiException.invalid(kind.group(), kind.kind(), name, errors);
-        }
-    }
-
-    private static void replace(ObjectNode object, String field, @Nullable JsonNode value) {
-        if (value == null) {
-            object.remove(field);
-        } else {
-            object.set(field, value);
         }
     }
 }

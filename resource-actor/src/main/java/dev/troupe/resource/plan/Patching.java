@@ -7,6 +7,7 @@ import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StatusMetadata;
 import dev.troupe.api.Warnings;
 import dev.troupe.api.apply.ServerSideApply;
 import dev.troupe.api.codec.ObjectDecoder;
@@ -120,7 +121,16 @@ final class Patching {
     }
 
     private ObjectDecoder.Decoded decodeConfig(WriteRequest.Patch patch) {
-        return format.decode(patch.body(), APPLY_PATCH, patch.options().fieldValidation());
+        ObjectDecoder.Decoded config =
+                format.decode(patch.body(), APPLY_PATCH, patch.options().fieldValidation());
+        // What a write cannot change gets no owner, and causes no conflict.
+        if (patch.subresource().isEmpty() && kind.subresource(STATUS) != null) {
+            config.object().remove(STATUS);
+        } else if (patch.subresource().equals(STATUS)
+                && config.object().get("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(StatusMetadata.protectedFields(kind));
+        }
+        return config;
     }
 
     private ObjectNode serverSide(ObjectNode current, ObjectNode config, WriteRequest.Patch patch, Instant now) {

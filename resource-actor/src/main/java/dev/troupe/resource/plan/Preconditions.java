@@ -43,6 +43,18 @@ final class Preconditions {
     }
 
     /**
+     * Checks that a new object does not name a version. As in Kubernetes, 0 and texts that are no numbers name none.
+     *
+     * @throws ApiException 400 if it does
+     */
+    static void refuseVersion(JsonNode body) {
+        String resourceVersion = body.path("metadata").path("resourceVersion").asText("");
+        if (!resourceVersion.isEmpty() && resourceVersion.matches("0*[1-9][0-9]*")) {
+            throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
+        }
+    }
+
+    /**
      * Checks that an update contains a resourceVersion, for kinds that require it.
      *
      * @throws ApiException 422 if it does not

@@ -40,7 +40,7 @@ public interface ResourceStrategy {
     /** Adjusts a changed object before defaulting and validation. Its status is the current one already. */
     default void prepareUpdate(ObjectNode current, ObjectNode next) {}
 
-    /** Adjusts an object after a write of its status: restores metadata that such a write may not change. */
+    /** Adjusts an object after a write of its status: restores what such a write may not change. */
     default void prepareStatusUpdate(ObjectNode current, ObjectNode next) {}
 
     /**

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.object.StoredObject;
@@ -23,8 +25,11 @@ import dev.troupe.resource.rbac.CertificateRequestStrategy;
 import dev.troupe.testkit.InMemoryCluster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests to the subresources of objects. */
 class SubresourcesTest {
@@ -103,6 +108,34 @@ class SubresourcesTest {
                     422,
                     "Invalid");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pods | labels annotations finalizers
+            deployments.apps | annotations finalizers ownerReferences
+            jobs.batch | labels annotations finalizers ownerReferences
+            apiservices.apiregistration.k8s.io | ''
+            servicecidrs.networking.k8s.io | ''
+            flowschemas.flowcontrol.apiserver.k8s.io | ''
+            prioritylevelconfigurations.flowcontrol.apiserver.k8s.io | ''
+            resourceclaims.resource.k8s.io | ''
+            validatingadmissionpolicies.admissionregistration.k8s.io | ''
+            volumeattachments.storage.k8s.io | ''
+            """)
+    void theKindDecidesWhichMetadataAStatusTakes(String resource, String taken) {
+        KindDefinition kind = Kinds.builtIn().get(resource);
+        ObjectNode body = (ObjectNode)
+                Json.read("{\"metadata\":{\"labels\":{},\"annotations\":{},\"finalizers\":[],\"ownerReferences\":[]}}");
+        ObjectNode next = new WritableParts(kind, ResourceStrategy.PASSIVE)
+                .take(kind.key("default", "a"), Json.object(), "status", body, NOW);
+        assertThat(String.join(
+                        " ",
+                        next.path("metadata")
+                                .propertyStream()
+                                .map(Map.Entry::getKey)
+                                .toList()))
+                .isEqualTo(taken);
     }
 
     @Test

@@ -42,12 +42,6 @@ public final class PodStrategy implements ResourceStrategy {
         AdmittedFields.keep(current, next);
     }
 
-    /** As in Kubernetes, which does not trust old kubelets here. */
-    @Override
-    public void prepareStatusUpdate(ObjectNode current, ObjectNode next) {
-        ImmutableStatusMetadata.keep("ownerReferences", current, next);
-    }
-
     @Override
     public boolean countsGenerations() {
         return true;

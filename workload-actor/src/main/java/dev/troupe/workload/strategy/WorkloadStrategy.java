@@ -19,13 +19,6 @@ public class WorkloadStrategy implements ResourceStrategy {
     }
 
     @Override
-    public void prepareStatusUpdate(ObjectNode current, ObjectNode next) {
-        if (Json.text(next, "kind").equals("Deployment")) {
-            ImmutableStatusMetadata.keep("labels", current, next);
-        }
-    }
-
-    @Override
     public boolean countsGenerations() {
         return true;
     }

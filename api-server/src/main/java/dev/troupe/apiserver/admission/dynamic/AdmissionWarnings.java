@@ -1,13 +1,17 @@
 package dev.troupe.apiserver.admission.dynamic;
 
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Warnings;
 import dev.troupe.apiserver.admission.AuditAnnotations;
 import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.trace.TraceSpan;
 import dev.troupe.protocol.trace.Tracing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** What webhooks and policies tell the client and the audit log about one request. Safe for use by many threads. */
 public final class AdmissionWarnings {
@@ -39,6 +43,17 @@ public final class AdmissionWarnings {
     /** Begins a span below that of the request. */
     public TraceSpan span(String name) {
         return Tracing.below(RequestOrigin.traceOf(request.options()), name);
+    }
+
+    /** Runs admission and its write, and adds the warnings to the response or the refusal. */
+    WriteResponse addTo(Supplier<WriteResponse> write) {
+        try {
+            WriteResponse written = write.get();
+            return new WriteResponse(
+                    written.object(), written.outcome(), Warnings.join(written.warnings(), warnings()));
+        } catch (ApiException refusal) {
+            throw refusal.withWarnings(warnings());
+        }
     }
 
     synchronized List<String> warnings() {

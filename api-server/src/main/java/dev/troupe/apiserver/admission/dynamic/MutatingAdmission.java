@@ -2,9 +2,9 @@ package dev.troupe.apiserver.admission.dynamic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Kinds;
-import dev.troupe.api.Warnings;
 import dev.troupe.apiserver.admission.AuditAnnotations;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.object.Admission;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
@@ -67,17 +67,20 @@ public final class MutatingAdmission {
                         .mutating(),
                 findings,
                 object -> types.checked(attributes, object));
-        ObjectNode changed = rounds.run(attributes, object -> refilled(subject, object, fill));
-        WriteResponse written =
-                Stages.await(next.apply(time.renew(subject.admitted().apply(changed))));
-        return new WriteResponse(
-                written.object(), written.outcome(), Warnings.join(written.warnings(), findings.warnings()));
+        return findings.addTo(() -> {
+            ObjectNode changed = rounds.run(attributes, object -> refilled(subject, object, fill));
+            return Stages.await(next.apply(time.renew(subject.admitted().apply(changed))));
+        });
     }
 
     private static ObjectNode refilled(Subject subject, ObjectNode object, UnaryOperator<WriteRequest> fill) {
-        return subject.admitted().apply(object.deepCopy()) instanceof WriteRequest.Create create
-                        && fill.apply(create) instanceof WriteRequest.Create filled
-                ? filled.object()
-                : object;
+        WriteRequest changed = subject.admitted().apply(object.deepCopy());
+        if (changed instanceof WriteRequest.Create) {
+            return ((WriteRequest.Create) fill.apply(changed)).object();
+        }
+        boolean applied =
+                changed instanceof WriteRequest.Patch && subject.attributes().operation() == AdmissionOperation.CREATE;
+        Admission filled = applied ? fill.apply(changed).options().admission() : null;
+        return filled == null || filled.object() == null ? object : filled.object();
     }
 }

@@ -18,6 +18,7 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,7 @@ final class Subjects {
                         attributes(request, AdmissionOperation.CREATE, object, null),
                         changed -> changed == null
                                 ? create
-                                : new WriteRequest.Create(create.key(), changed, create.options()));
+                                : new WriteRequest.Create(create.key(), changed, create.options(), create.sent()));
             }
             case WriteRequest.Delete delete -> deletion(delete);
             case WriteRequest.Update update when isAction(update) -> action(update);
@@ -92,7 +93,7 @@ final class Subjects {
                         attributes(
                                 request,
                                 AdmissionOperation.CREATE,
-                                created(dryRun(create, null).object()),
+                                created(dryRun(create, Admission.PENDING).object()),
                                 null),
                         unchanged -> create);
             case WriteRequest.Delete delete -> deletion(delete);
@@ -122,12 +123,15 @@ final class Subjects {
         boolean isDraft = admission != null && admission.isPending();
         ObjectNode earlier = admission == null ? null : admission.object();
         if (result.outcome() == WriteResponse.Outcome.CREATED) {
+            Admission own = request.options().admission();
+            ObjectNode filled = own == null ? null : own.object();
             ObjectNode object = isDraft && request instanceof WriteRequest.Patch patch
-                    ? withDefaults(patch.key(), (ObjectNode) Json.read(patch.body()))
+                    ? withDefaults(
+                            patch.key(), filled == null ? (ObjectNode) Json.read(patch.body()) : filled.deepCopy())
                     : created(result.object());
             return new Subject(
                     attributes(request, AdmissionOperation.CREATE, object, null),
-                    changed -> request.with(admitted(request, new Admission(0, changed == null ? earlier : changed))));
+                    changed -> request.with(admitted(request, new Admission(0, changed == null ? filled : changed))));
         }
         StoredObject before = at(request.key(), revision);
         boolean isScale = request.subresource().equals(SCALE);
@@ -200,10 +204,10 @@ final class Subjects {
         return object;
     }
 
-    /** The uid of a dry run is not the one that the object will have. */
+    /** The uid and version of a dry run are not those that the object will have. */
     private static ObjectNode created(StoredObject object) {
         ObjectNode tree = object.tree();
-        Json.child(tree, "metadata").remove("uid");
+        Json.child(tree, "metadata").remove(List.of("uid", "resourceVersion"));
         return tree;
     }
 

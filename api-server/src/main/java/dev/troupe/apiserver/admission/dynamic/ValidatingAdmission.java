@@ -2,7 +2,6 @@ package dev.troupe.apiserver.admission.dynamic;
 
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Warnings;
 import dev.troupe.apiserver.admission.AuditAnnotations;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ObjectClient;
@@ -59,15 +58,14 @@ public final class ValidatingAdmission implements ObjectClient {
         AdmissionWarnings findings = new AdmissionWarnings(audit, request, time);
         Subject subject = subjects.result(Copies.of(request));
         AdmissionAttributes attributes = subject.attributes();
-        ask(
-                hooks.select(request.key().resource(), request.subresource(), attributes.operation())
-                        .validating(),
-                attributes,
-                findings);
-        WriteResponse written =
-                Stages.await(entities.write(time.renew(subject.admitted().apply(null))));
-        return new WriteResponse(
-                written.object(), written.outcome(), Warnings.join(written.warnings(), findings.warnings()));
+        return findings.addTo(() -> {
+            ask(
+                    hooks.select(request.key().resource(), request.subresource(), attributes.operation())
+                            .validating(),
+                    attributes,
+                    findings);
+            return Stages.await(entities.write(time.renew(subject.admitted().apply(null))));
+        });
     }
 
     /**
