@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             ApiBenchmark.class,
             CompareBenchmark.class,
+            DifferencesBenchmark.class,
             WatchBenchmark.class,
             ReplayBenchmark.class,
             RecoveryBenchmark.class,

@@ -114,6 +114,19 @@ public final class ApiClient {
         return send(request(path).DELETE());
     }
 
+    /**
+     * Sends any request, and returns refusals too.
+     *
+     * @param body empty for none
+     */
+    public HttpResponse<String> exchange(String method, String path, String contentType, String body)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = body.isEmpty()
+                ? request(path).method(method, BodyPublishers.noBody())
+                : request(path).header("Content-Type", contentType).method(method, BodyPublishers.ofString(body));
+        return http.send(request.build(), BodyHandlers.ofString());
+    }
+
     /** Creates an object unless it exists. */
     public void ensure(String path, String json) throws IOException, InterruptedException {
         try {

@@ -1,0 +1,57 @@
+package dev.troupe.benchmarks.differences;
+
+import dev.troupe.benchmarks.client.ApiClient;
+import dev.troupe.benchmarks.differences.Request.Option;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs the {@link Script} on both clusters, and removes what it has created. */
+public final class Differences {
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int MAX_ATTEMPTS = 300;
+
+    private Differences() {}
+
+    /**
+     * @param name of the namespace, and of the objects outside of it; neither cluster may have such
+     * @throws IOException if a cluster cannot be reached
+     */
+    public static Report between(ApiClient troupe, ApiClient kubernetes, String name)
+            throws IOException, InterruptedException {
+        Script script = new Script(name);
+        Report report = new Report();
+        try {
+            for (Request request : script.requests()) {
+                report.add(Comparison.of(request, send(troupe, request), send(kubernetes, request)));
+            }
+        } finally {
+            remove(kubernetes, script.created());
+            remove(troupe, script.created());
+        }
+        return report;
+    }
+
+    private static Response send(ApiClient cluster, Request request) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            Response response = Response.of(cluster.accepting(request.accept())
+                    .exchange(request.method(), request.path(), request.contentType(), request.body()));
+            if (!request.has(Option.AWAIT) || !response.isRefusal() || attempt == MAX_ATTEMPTS) {
+                return response;
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private static void remove(ApiClient cluster, List<String> paths) throws InterruptedException {
+        for (String path : paths) {
+            try {
+                if (cluster.exists(path)) {
+                    cluster.delete(path);
+                }
+            } catch (IOException e) {
+                System.err.println("bench: cannot delete " + path + ": " + e);
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.troupe.benchmarks.differences;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.troupe.api.Json;
+import java.net.http.HttpResponse;
+import java.util.List;
+
+/** @param body a text node if it is no JSON object */
+record Response(int code, JsonNode body, List<String> warnings) {
+    private static final int FIRST_FAILURE = 400;
+
+    static Response of(HttpResponse<String> response) {
+        String text = response.body();
+        return new Response(
+                response.statusCode(),
+                text.startsWith("{") ? Json.read(text) : TextNode.valueOf(text),
+                response.headers().allValues("Warning"));
+    }
+
+    boolean isRefusal() {
+        return code >= FIRST_FAILURE;
+    }
+
+    /** Why the request was refused; empty if it was not. */
+    String message() {
+        return !isRefusal() ? "" : body.isTextual() ? body.asText().strip() : Json.text(body, "message");
+    }
+}
