@@ -6,5 +6,3 @@ singular: configmap
 shortNames: [cm]
 namespaced: true
 schema: io.k8s.api.core.v1.ConfigMap
-columns:
-- {name: Data, path: "/data#", type: string, description: "The number of entries."}

@@ -15,7 +15,7 @@ final class AccessPrinters {
     /** CREATED AT. */
     static TablePrinter role() {
         return new CellPrinter(
-                List.of(TableColumn.objectName(), TableColumn.text("Created At", "When the role was created.")),
+                List.of(TableColumn.objectName(), TableColumn.createdAt()),
                 (cells, role) ->
                         cells.add(PrinterFields.name(role)).add(Json.text(role.path("metadata"), "creationTimestamp")));
     }
@@ -44,7 +44,7 @@ final class AccessPrinters {
         for (JsonNode subject : binding.path("subjects")) {
             if (Json.text(subject, "kind").equals(kind)) {
                 String namespace = Json.text(subject, "namespace");
-                names.add((namespace.isEmpty() ? "" : namespace + '/') + Json.text(subject, "name"));
+                names.add((kind.equals("ServiceAccount") ? namespace + '/' : "") + Json.text(subject, "name"));
             }
         }
         return String.join(", ", names);

@@ -37,7 +37,7 @@ final class CronJobPrinter implements TablePrinter {
                 .add(PrinterFields.name(cronJob))
                 .add(spec.path("schedule").asText())
                 .add(PrinterFields.orElse(spec.path("timeZone"), PrinterFields.NONE))
-                .add(spec.path("suspend").asBoolean())
+                .add(spec.path("suspend").asBoolean() ? "True" : "False")
                 .add(status.path("active").size())
                 .add(
                         status.hasNonNull("lastScheduleTime")

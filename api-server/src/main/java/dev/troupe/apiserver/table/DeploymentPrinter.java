@@ -12,8 +12,8 @@ final class DeploymentPrinter implements TablePrinter {
     private static final List<TableColumn> COLUMNS = List.of(
             TableColumn.objectName(),
             TableColumn.text("Ready", "Number of the pods with ready state."),
-            TableColumn.number("Up-to-date", "The number of pods that match the current template."),
-            TableColumn.number("Available", "The number of pods that have been ready for at least minReadySeconds."),
+            TableColumn.text("Up-to-date", "The number of pods that match the current template."),
+            TableColumn.text("Available", "The number of pods that have been ready for at least minReadySeconds."),
             TableColumn.age(),
             TableColumn.wide("Containers", "Names of each container in the template."),
             TableColumn.wide("Images", "Images referenced by each container in the template."),

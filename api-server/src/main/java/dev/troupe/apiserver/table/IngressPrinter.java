@@ -43,16 +43,15 @@ final class IngressPrinter implements TablePrinter {
     private static String hosts(JsonNode rules) {
         List<String> hosts = new ArrayList<>();
         for (JsonNode rule : rules) {
+            if (hosts.size() == HOSTS_SHOWN) {
+                // As in Kubernetes, rules without a host count too.
+                return String.join(",", hosts) + " + " + (rules.size() - HOSTS_SHOWN) + " more...";
+            }
             String host = rule.path("host").asText();
             if (!host.isEmpty()) {
                 hosts.add(host);
             }
         }
-        if (hosts.isEmpty()) {
-            return "*";
-        }
-        return hosts.size() <= HOSTS_SHOWN
-                ? String.join(",", hosts)
-                : String.join(",", hosts.subList(0, HOSTS_SHOWN)) + " + " + (hosts.size() - HOSTS_SHOWN) + " more...";
+        return hosts.isEmpty() ? "*" : String.join(",", hosts);
     }
 }

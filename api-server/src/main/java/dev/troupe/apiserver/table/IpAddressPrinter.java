@@ -10,8 +10,7 @@ import java.util.List;
 final class IpAddressPrinter implements TablePrinter {
     private static final List<TableColumn> COLUMNS = List.of(
             TableColumn.objectName(),
-            TableColumn.text("ParentRef", "The object that has the address."),
-            TableColumn.age());
+            TableColumn.text("ParentRef", "The object that has the address."));
 
     @Override
     public List<TableColumn> columns() {
@@ -25,7 +24,6 @@ final class IpAddressPrinter implements TablePrinter {
                 .add(PrinterFields.name(object))
                 .add(parent.path("resource").asText() + "/"
                         + parent.path("namespace").asText() + "/"
-                        + parent.path("name").asText())
-                .add(PrinterFields.age(object, now));
+                        + parent.path("name").asText());
     }
 }

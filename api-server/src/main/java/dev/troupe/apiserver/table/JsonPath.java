@@ -1,106 +1,84 @@
 package dev.troupe.apiserver.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.troupe.api.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSONPath as printer columns have it: fields, indexes, {@code [*]}, and filters such as
- * {@code [?(@.type=="Ready")]}.
+ * A JSONPath in Kubernetes' dialect, as printer columns have it: fields, indexes, slices, unions, wildcards, recursive
+ * descent, and filters such as {@code [?(@.type=="Ready")]}.
  */
 final class JsonPath {
-    private static final Pattern STEP = Pattern.compile(
-            "\\.?\\[\\?\\(\\s*@([^=!<>\\s]*)\\s*(?:(==|!=)\\s*(.+?)\\s*)?\\)]" // a filter
-                    + "|\\.?\\[(-?\\d+)]" // an index
-                    + "|\\.?\\[['\"](.+?)['\"]]" // a quoted field
-                    + "|\\.?(?:\\[\\*]|\\*)" // all
-                    + "|\\.((?:\\\\.|[^.\\[\\\\])+)"); // a field, with escaped dots
+    /** Each union or descent can multiply the values, so a short path could otherwise fill the memory. */
+    private static final int MAX_VALUES = 100_000;
 
-    private static final int COMPARISON = 2;
-    private static final int OPERAND = 3;
-    private static final int INDEX = 4;
-    private static final int QUOTED = 5;
-    private static final int FIELD = 6;
+    private static final ObjectWriter SORTED = Json.mapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
 
     private final List<Step> steps;
 
-    private JsonPath(List<Step> steps) {
+    JsonPath(List<Step> steps) {
         this.steps = steps;
     }
 
-    private interface Step {
-        Stream<JsonNode> from(JsonNode node);
+    /** Leads from one value to any number of others. */
+    interface Step {
+        /** @throws Misfit if the value has the wrong type or size */
+        void from(JsonNode value, Consumer<JsonNode> found);
+    }
+
+    /** A path does not fit an object. As in Kubernetes, it then finds nothing, whatever its other branches have found. */
+    static final class Misfit extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Misfit() {
+            super(null, null, false, false);
+        }
     }
 
     /** Parses {@code .status.phase}. Returns null if the text is no path. */
     static @Nullable JsonPath parse(String text) {
-        List<Step> steps = new ArrayList<>();
-        Matcher matcher = STEP.matcher(text);
-        int position = text.startsWith("$") ? 1 : 0;
-        while (position < text.length()) {
-            if (!matcher.region(position, text.length()).lookingAt()) {
-                return null;
-            }
-            Step step = step(matcher);
-            if (step == null) {
-                return null;
-            }
-            steps.add(step);
-            position = matcher.end();
-        }
-        return new JsonPath(steps);
-    }
-
-    private static @Nullable Step step(Matcher matcher) {
-        if (matcher.group(1) != null) {
-            return filter(matcher);
-        }
-        if (matcher.group(INDEX) != null) {
-            int index = Integer.parseInt(matcher.group(INDEX));
-            return node -> Stream.of(node.path(index < 0 ? node.size() + index : index));
-        }
-        String field = matcher.group(QUOTED) != null ? matcher.group(QUOTED) : matcher.group(FIELD);
-        if (field == null) {
-            return JsonNode::valueStream;
-        }
-        String name = field.replaceAll("\\\\(.)", "$1");
-        return node -> Stream.of(node.path(name));
-    }
-
-    private static @Nullable Step filter(Matcher matcher) {
-        JsonPath path = parse(matcher.group(1));
-        String comparison = matcher.group(COMPARISON);
-        if (path == null) {
-            return null;
-        }
-        if (comparison == null) {
-            return node ->
-                    node.valueStream().filter(element -> !path.first(element).isMissingNode());
-        }
-        String operand = matcher.group(OPERAND);
-        char first = operand.charAt(0);
-        String wanted = first == '"' || first == '\'' ? operand.substring(1, operand.length() - 1) : operand;
-        boolean equal = comparison.equals("==");
-        return node -> node.valueStream()
-                .filter(element -> path.first(element).asText().equals(wanted) == equal);
+        return JsonPathParser.parse(text);
     }
 
     /** The first value at the path; missing if there is none. */
     JsonNode first(JsonNode root) {
-        Stream<JsonNode> found = Stream.of(root);
-        for (Step step : steps) {
-            found = found.flatMap(step::from).filter(node -> !node.isMissingNode());
+        try {
+            List<JsonNode> found = all(root);
+            return found.isEmpty() ? MissingNode.getInstance() : found.getFirst();
+        } catch (Misfit nothing) {
+            return MissingNode.getInstance();
         }
-        return found.findFirst().orElse(MissingNode.getInstance());
     }
 
-    /** A value as Kubernetes prints it: objects and lists as JSON. */
+    List<JsonNode> all(JsonNode root) {
+        List<JsonNode> values = List.of(root);
+        for (Step step : steps) {
+            List<JsonNode> next = new ArrayList<>();
+            for (JsonNode value : values) {
+                step.from(value, next::add);
+                if (next.size() > MAX_VALUES) {
+                    throw new Misfit();
+                }
+            }
+            values = next;
+        }
+        return values;
+    }
+
+    /** A value as Kubernetes prints it: objects and lists as JSON, with sorted fields. */
     static String text(JsonNode value) {
-        return value.isContainerNode() ? value.toString() : value.asText();
+        try {
+            return value.isContainerNode() ? SORTED.writeValueAsString(value) : value.asText();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

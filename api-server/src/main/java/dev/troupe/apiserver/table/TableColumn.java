@@ -22,6 +22,11 @@ public record TableColumn(String name, String type, String format, String descri
         return text("Age", "How long ago the object was created.");
     }
 
+    /** For kinds that show a time instead of an age. */
+    public static TableColumn createdAt() {
+        return new TableColumn("Created At", "date", "", "When the object was created.", 0);
+    }
+
     public static TableColumn text(String name, String description) {
         return new TableColumn(name, "string", "", description, 0);
     }

@@ -108,7 +108,7 @@ final class PrintersTest {
                 spec: {schedule: "@daily", suspend: false, jobTemplate: {spec: {%s}}}
                 status: {active: [{name: x-1}], lastScheduleTime: "2026-01-01T00:30:00Z"}
                 """.formatted(containers)))
-                .isEqualTo("[\"x\",\"@daily\",\"<none>\",false,1,\"30m\",\"60m\",\"m\",\"i:1\",\"<none>\"]");
+                .isEqualTo("[\"x\",\"@daily\",\"<none>\",\"False\",1,\"30m\",\"60m\",\"m\",\"i:1\",\"<none>\"]");
     }
 
     @Test
