@@ -1,5 +1,6 @@
 package dev.troupe.customresource;
 
+import dev.troupe.expression.Syntax;
 import com.google.common.base.Suppliers;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelFactory;
@@ -107,9 +108,8 @@ final class RuleCompiler {
      * @throws CelValidationException with a message that shows the error's place
      */
     CelAbstractSyntaxTree check(String expression, boolean optionalOldSelf) throws CelValidationException {
-        CelAbstractSyntaxTree rule = (optionalOldSelf ? withOptionalOldSelf.get() : compiler)
-                .compile(expression)
-                .getAst();
+        CelCompiler chosen = optionalOldSelf ? withOptionalOldSelf.get() : compiler;
+        CelAbstractSyntaxTree rule = chosen.check(Syntax.parse(chosen, expression)).getAst();
         LiteralRules.check(rule);
         return rule;
     }

@@ -42,6 +42,11 @@ class RuleValidationTest {
     }
 
     @Test
+    void namesASyntaxError() {
+        assertThat(errors(withRule("{rule: self = 42}"))).singleElement().asString().contains("<input>:1:6: Syntax error: ");
+    }
+
+    @Test
     void checksTextsInsideRules() {
         assertThat(errors(withRule("{rule: \"'a'.matches(')')\"}")))
                 .singleElement()

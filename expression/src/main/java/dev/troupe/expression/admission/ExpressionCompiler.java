@@ -1,5 +1,6 @@
 package dev.troupe.expression.admission;
 
+import dev.troupe.expression.Syntax;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
 import dev.cel.bundle.CelFactory;
@@ -105,7 +106,7 @@ public final class ExpressionCompiler {
     /** As {@link #compile}, if only errors matter. */
     CelAbstractSyntaxTree check(String expression, ResultType result) {
         try {
-            CelAbstractSyntaxTree tree = cel.parse(expression).getAst();
+            CelAbstractSyntaxTree tree = Syntax.parse(cel, expression);
             if (result.hasPatches()) {
                 tree = ObjectLiterals.asMaps(tree);
             }
