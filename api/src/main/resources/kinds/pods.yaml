@@ -7,7 +7,7 @@ shortNames: [po]
 categories: [all]
 namespaced: true
 schema: io.k8s.api.core.v1.Pod
-selectableFields: [spec.nodeName, spec.restartPolicy, spec.schedulerName, spec.serviceAccountName, spec.hostNetwork, status.phase, status.podIP, status.nominatedNodeName]
+selectableFields: [spec.nodeName, spec.restartPolicy, spec.schedulerName, spec.serviceAccountName, spec.hostNetwork, status.phase, status.podIP, status.podIPs, status.nominatedNodeName]
 subresources:
 - {name: status, group: "", version: v1, kind: Pod, verbs: [get, patch, update]}
 - {name: log, group: "", version: v1, kind: Pod, verbs: [get]}

@@ -90,6 +90,17 @@ final class DiscoveryTest {
     }
 
     @Test
+    void storedKindsHaveTheStorageVersionHashOfKubernetes() throws Exception {
+        JsonNode resources = server.json("/api/v1").path("resources");
+        assertThat(named(resources, "name", "configmaps")
+                        .path("storageVersionHash")
+                        .asText())
+                .isEqualTo("qFsyl6wFWjQ=");
+        assertThat(named(resources, "name", "pods/status").has("storageVersionHash"))
+                .isFalse();
+    }
+
+    @Test
     void aggregatesDiscovery() throws Exception {
         for (String version : new String[] {"v2", "v2beta1"}) {
             String wanted = "application/json;g=apidiscovery.k8s.io;v=" + version + ";as=APIGroupDiscoveryList";

@@ -1,6 +1,5 @@
 package dev.troupe.customresource;
 
-import dev.troupe.expression.Syntax;
 import com.google.common.base.Suppliers;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelFactory;
@@ -24,6 +23,7 @@ import dev.cel.runtime.standard.NotEqualsOperator.NotEqualsOverload;
 import dev.cel.runtime.standard.StringFunction.StringOverload;
 import dev.troupe.expression.KubernetesFunctions;
 import dev.troupe.expression.PatternCache;
+import dev.troupe.expression.Syntax;
 import dev.troupe.expression.cost.CostedProgram;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +109,8 @@ final class RuleCompiler {
      */
     CelAbstractSyntaxTree check(String expression, boolean optionalOldSelf) throws CelValidationException {
         CelCompiler chosen = optionalOldSelf ? withOptionalOldSelf.get() : compiler;
-        CelAbstractSyntaxTree rule = chosen.check(Syntax.parse(chosen, expression)).getAst();
+        CelAbstractSyntaxTree rule =
+                chosen.check(Syntax.parse(chosen, expression)).getAst();
         LiteralRules.check(rule);
         return rule;
     }

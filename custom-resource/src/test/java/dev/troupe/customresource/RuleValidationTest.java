@@ -43,7 +43,10 @@ class RuleValidationTest {
 
     @Test
     void namesASyntaxError() {
-        assertThat(errors(withRule("{rule: self = 42}"))).singleElement().asString().contains("<input>:1:6: Syntax error: ");
+        assertThat(errors(withRule("{rule: self = 42}")))
+                .singleElement()
+                .asString()
+                .contains("<input>:1:6: Syntax error: ");
     }
 
     @Test

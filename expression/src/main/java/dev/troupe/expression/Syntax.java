@@ -17,7 +17,8 @@ public final class Syntax {
         CelValidationResult result = parser.parse(expression);
         if (result.hasError()) {
             throw new CelValidationException(
-                    result.getSource(), result.getErrors().stream().map(Syntax::prefixed).toList());
+                    result.getSource(),
+                    result.getErrors().stream().map(Syntax::prefixed).toList());
         }
         return result.getAst();
     }

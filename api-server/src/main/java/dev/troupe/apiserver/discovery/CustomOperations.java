@@ -57,12 +57,13 @@ final class CustomOperations {
 
     private ObjectNode path(ObjectNode paths, String path) {
         ObjectNode node = paths.putObject(path);
-        ArrayNode parameters = node.putArray("parameters");
         for (String name : List.of("namespace", "name")) {
             if (path.contains('{' + name + '}')) {
-                parameters.add(parameter(name, "path", "string")
-                        .put("description", PATH_PARAMETERS.get(name))
-                        .put("required", true));
+                // An empty list would not survive being read and written by a Go client.
+                node.withArrayProperty("parameters")
+                        .add(parameter(name, "path", "string")
+                                .put("description", PATH_PARAMETERS.get(name))
+                                .put("required", true));
             }
         }
         return node;

@@ -6,7 +6,13 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.resource.ServedResources;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /** Discovery in the original format: one document for the groups, for each group, and for each group version. */
@@ -72,9 +78,9 @@ final class GroupDocuments {
         for (ServedResource resource : resources.all()) {
             if (resource.group().equals(group) && resource.version().equals(version)) {
                 entries.add(resource(resource));
-                for (KindDefinition.Subresource subresource : resource.kind().subresources()) {
-                    entries.add(subresource(resource, subresource));
-                }
+                resource.kind().subresources().stream()
+                        .sorted(Comparator.comparing(KindDefinition.Subresource::name))
+                        .forEach(subresource -> entries.add(subresource(resource, subresource)));
             }
         }
         return list;
@@ -94,7 +100,21 @@ final class GroupDocuments {
         if (!kind.categories().isEmpty()) {
             addAll(entry.putArray("categories"), kind.categories());
         }
+        if (resource.verbs().contains("watch")) {
+            entry.put("storageVersionHash", storageVersionHash(kind));
+        }
         return entry;
+    }
+
+    /** Tells tools that migrate stored objects when the stored version changes. */
+    private static String storageVersionHash(KindDefinition kind) {
+        String type = kind.group() + '/' + kind.version() + '/' + kind.kind();
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(type.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(Arrays.copyOf(hash, Long.BYTES));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
     }
 
     private static ObjectNode subresource(ServedResource resource, KindDefinition.Subresource subresource) {

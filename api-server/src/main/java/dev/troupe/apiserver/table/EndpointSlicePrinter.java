@@ -25,7 +25,9 @@ final class EndpointSlicePrinter implements TablePrinter {
     @Override
     public ArrayNode cells(JsonNode object, Instant now) {
         List<String> ports = new ArrayList<>();
-        object.path("ports").forEach(port -> ports.add(port.path("port").asText(port.path("name").asText("*"))));
+        object.path("ports")
+                .forEach(port ->
+                        ports.add(port.path("port").asText(port.path("name").asText("*"))));
         List<String> addresses = new ArrayList<>();
         object.path("endpoints")
                 .forEach(endpoint -> endpoint.path("addresses").forEach(a -> addresses.add(a.asText())));

@@ -8,9 +8,8 @@ import java.util.List;
 
 /** IPAddresses: PARENTREF. */
 final class IpAddressPrinter implements TablePrinter {
-    private static final List<TableColumn> COLUMNS = List.of(
-            TableColumn.objectName(),
-            TableColumn.text("ParentRef", "The object that has the address."));
+    private static final List<TableColumn> COLUMNS =
+            List.of(TableColumn.objectName(), TableColumn.text("ParentRef", "The object that has the address."));
 
     @Override
     public List<TableColumn> columns() {

@@ -10,7 +10,10 @@ final class SettingPrinters {
     /** DATA, AGE. */
     static TablePrinter configMap() {
         return new CellPrinter(
-                List.of(TableColumn.objectName(), TableColumn.text("Data", "The number of entries."), TableColumn.age()),
+                List.of(
+                        TableColumn.objectName(),
+                        TableColumn.text("Data", "The number of entries."),
+                        TableColumn.age()),
                 (cells, map) -> cells.add(PrinterFields.name(map))
                         .add(map.path("data").size() + map.path("binaryData").size()));
     }
@@ -29,7 +32,8 @@ final class SettingPrinters {
                 List.of(
                         TableColumn.objectName(),
                         TableColumn.number("Value", "The priority of pods of the class."),
-                        TableColumn.flag("Global-Default", "Whether the class applies to pods without a priority class."),
+                        TableColumn.flag(
+                                "Global-Default", "Whether the class applies to pods without a priority class."),
                         TableColumn.age(),
                         TableColumn.text("PreemptionPolicy", "Whether pods of the class may preempt other pods.")),
                 (cells, priority) -> cells.add(PrinterFields.name(priority))

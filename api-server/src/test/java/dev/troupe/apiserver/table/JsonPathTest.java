@@ -62,11 +62,15 @@ class JsonPathTest {
     @Test
     void aPathThatMultipliesItsValuesFindsNothing() {
         JsonNode nested = Json.read("[".repeat(40) + "1" + "]".repeat(40));
-        assertThat(Objects.requireNonNull(JsonPath.parse("[0,0]".repeat(40))).first(nested).isMissingNode()).isTrue();
+        assertThat(Objects.requireNonNull(JsonPath.parse("[0,0]".repeat(40)))
+                        .first(nested)
+                        .isMissingNode())
+                .isTrue();
     }
 
     @Test
     void objectsArePrintedWithSortedFields() {
-        assertThat(JsonPath.text(OBJECT.at("/status/conditions/0"))).isEqualTo("{\"status\":\"False\",\"type\":\"Synced\"}");
+        assertThat(JsonPath.text(OBJECT.at("/status/conditions/0")))
+                .isEqualTo("{\"status\":\"False\",\"type\":\"Synced\"}");
     }
 }

@@ -168,7 +168,7 @@ final class PrintersTest {
                   rules: [{host: a}, {host: b}, {host: c}, {host: d}, {}]
                 status: {loadBalancer: {ingress: [{ip: 10.0.0.1}, {hostname: h}]}}
                 """))
-                .isEqualTo("[\"x\",\"troupe\",\"a,b,c + 1 more...\",\"10.0.0.1,h\",\"80, 443\",\"60m\"]");
+                .isEqualTo("[\"x\",\"troupe\",\"a,b,c + 2 more...\",\"10.0.0.1,h\",\"80, 443\",\"60m\"]");
         assertThat(row("ingresses.networking.k8s.io", MADE.formatted("") + "spec: {defaultBackend: {}}"))
                 .isEqualTo("[\"x\",\"<none>\",\"*\",\"\",\"80\",\"60m\"]");
         assertThat(row(

@@ -36,21 +36,7 @@ final class ContainerDefaults {
 
     /** {@code Always} for an image with the tag {@code latest}, explicit or by default. */
     static String pullPolicy(String image) {
-        return isLatest(image) ? "Always" : "IfNotPresent";
-    }
-
-    private static boolean isLatest(String image) {
-        if (image.isEmpty()) {
-            return false;
-        }
-        int digest = image.indexOf('@');
-        String name = digest < 0 ? image : image.substring(0, digest);
-        // A colon before the last slash belongs to the registry's port.
-        int colon = name.lastIndexOf(':');
-        if (colon < 0 || colon < name.lastIndexOf('/')) {
-            return digest < 0;
-        }
-        return name.substring(colon + 1).equals("latest");
+        return ImageTags.isLatest(image) ? "Always" : "IfNotPresent";
     }
 
     /** Sets the API version of a downward {@code fieldRef}. */

@@ -11,6 +11,9 @@ final class PodDefaults {
     static void apply(ObjectNode pod) {
         ObjectNode spec = TreeDefaults.child(pod, "spec");
         PodSpecDefaults.apply(spec);
+        if (spec.path("terminationGracePeriodSeconds").asLong() < 0) {
+            spec.put("terminationGracePeriodSeconds", 1);
+        }
         if (TreeDefaults.isAbsent(spec, "enableServiceLinks")) {
             spec.put("enableServiceLinks", true);
         }

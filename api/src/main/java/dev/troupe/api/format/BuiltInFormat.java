@@ -1,5 +1,6 @@
 package dev.troupe.api.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldValidation;
@@ -7,6 +8,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.codec.ObjectDecoder.Decoded;
 import dev.troupe.api.defaults.Defaults;
+import dev.troupe.api.defaults.ValueDefaults;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.NormalForm;
 import dev.troupe.api.schema.Schema;
@@ -51,6 +53,11 @@ public record BuiltInFormat(KindDefinition kind, String typeName) implements Obj
     public void complete(ObjectNode object) {
         NormalForm.apply(object, schema());
         Defaults.apply(kind, object);
+    }
+
+    @Override
+    public void completeChanges(JsonNode before, ObjectNode next) {
+        ValueDefaults.apply(kind, schema(), before, next);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.troupe.api.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
@@ -33,6 +34,13 @@ public interface ObjectFormat {
 
     /** Normalizes the values of an object, and adds defaults. Applying it again changes nothing. */
     void complete(ObjectNode object);
+
+    /**
+     * Adds the defaults that only new and changed values get, after {@link #complete}.
+     *
+     * @param before the stored object; a missing node for a new one
+     */
+    default void completeChanges(JsonNode before, ObjectNode next) {}
 
     /** The errors in a new, complete object; empty if it is valid. */
     List<FieldError> create(ObjectNode object);

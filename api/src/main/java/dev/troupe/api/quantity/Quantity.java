@@ -130,6 +130,11 @@ public final class Quantity implements Comparable<Quantity> {
         return rounded(amount.movePointRight(3));
     }
 
+    /** The amount rounded away from zero to whole thousandths, in the same notation. */
+    public Quantity roundedToMillis() {
+        return amount.scale() <= 3 ? this : new Quantity(amount.setScale(3, RoundingMode.UP), style);
+    }
+
     /** The amount, possibly with less precision. */
     public double doubleValue() {
         return amount.doubleValue();

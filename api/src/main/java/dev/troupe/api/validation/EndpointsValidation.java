@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Validates Endpoints and EndpointSlices: valid addresses that do not refer to the local machine. */
 final class EndpointsValidation implements KindValidation {
     private static final long MAX_PORT = 65_535;
+    private static final List<String> ADDRESS_TYPES = List.of("FQDN", "IPv4", "IPv6");
     private static final IpAddress UNSPECIFIED_V6 = IpAddress.parse("::");
     private static final Map<String, List<IpNetwork>> SPECIAL = Map.of(
             "may not be in the loopback range (127.0.0.0/8, ::1/128)",
@@ -24,6 +25,19 @@ final class EndpointsValidation implements KindValidation {
 
     private static List<IpNetwork> networks(String... texts) {
         return Stream.of(texts).map(IpNetwork::parse).toList();
+    }
+
+    @Override
+    public void create(ObjectNode object, Errors errors) {
+        String type = Fields.text(object, "addressType");
+        if (!Fields.text(object, "kind").equals("EndpointSlice") || ADDRESS_TYPES.contains(type)) {
+            return;
+        }
+        if (type.isEmpty()) {
+            errors.required(Path.root("addressType"));
+        } else {
+            errors.notSupported(Path.root("addressType"), type, ADDRESS_TYPES);
+        }
     }
 
     @Override

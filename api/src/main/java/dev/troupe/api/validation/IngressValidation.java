@@ -139,7 +139,7 @@ final class IngressValidation implements KindValidation {
         if (name.isEmpty()) {
             errors.required(serviceAt.child("name"));
         } else {
-            errors.invalid(serviceAt.child("name"), name, Names.dns1035Label(name));
+            errors.invalid(serviceAt.child("name"), name, Names.dnsLabel(name));
         }
         port(Fields.object(service, "port"), serviceAt.child("port"), errors);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 public enum NameRule {
     DNS_SUBDOMAIN,
     DNS_LABEL,
-    /** Services: DNS labels that start with a letter. */
+    /** DNS labels that start with a letter. */
     DNS_1035_LABEL,
     /** IPAddresses: the name is the address. */
     IP_ADDRESS,

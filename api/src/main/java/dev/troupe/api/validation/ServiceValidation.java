@@ -20,7 +20,7 @@ final class ServiceValidation implements KindValidation {
 
     @Override
     public NameRule names() {
-        return NameRule.DNS_1035_LABEL;
+        return NameRule.DNS_LABEL;
     }
 
     @Override

@@ -86,6 +86,7 @@ public final class Validation {
         MetadataRules.check(kind, rules.names(), object, errors);
         rules.content(object, errors);
         rules.create(object, errors);
+        errors.addAll(ProfileAnnotations.check(kind, object));
         errors.addAll(UnsupportedFields.check(kind, object));
         return errors.toList();
     }
@@ -101,6 +102,7 @@ public final class Validation {
         MetadataRules.check(kind, rules.names(), next, errors);
         rules.content(next, errors);
         rules.update(old, next, errors);
+        errors.addAll(ProfileAnnotations.added(kind, old, next));
         errors.addAll(UnsupportedFields.added(kind, old, next));
         return errors.toList();
     }

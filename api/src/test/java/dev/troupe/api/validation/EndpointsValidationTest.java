@@ -30,6 +30,7 @@ final class EndpointsValidationTest {
     void endpointsAreAddressesOfOthers() {
         assertThat(slice("IPv4", "10.1.2.3", 80)).isEmpty();
         assertThat(slice("IPv6", "fd00::1", 80)).isEmpty();
+        assertThat(slice("''", "10.1.2.3", 80)).contains("addressType: Required value");
         assertThat(slice("FQDN", "db.example.com", 80)).isEmpty();
         assertThat(endpoints("192.0.2.7")).isEmpty();
         assertThat(slice("IPv4", "::ffff:10.1.2.3", 80))

@@ -63,12 +63,19 @@ class ObjectWarningsTest {
             imagePullSecrets: [{name: ""}] | spec.imagePullSecrets[0].name: invalid empty name ""
             overhead: {memory: 1500m} | spec.overhead[memory]: fractional byte value "1500m" is invalid, must be an integer
             imagePullSecrets: [{name: a}, {name: a}] | spec.imagePullSecrets[1].name: duplicate name "a"
-            terminationGracePeriodSeconds: -1 | spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1
             topologySpreadConstraints: [{maxSkew: 1, topologyKey: a}] | spec.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod
             hostAliases: [{ip: "2001:DB8:0:0::1"}] | spec.hostAliases[0].ip: IPv6 address "2001:DB8:0:0::1" should be in RFC 5952 canonical format ("2001:db8::1")
             """)
     void aboutPods(String spec, String warning) {
         assertThat(create("pods", pod("", spec, ""))).containsExactly(warning);
+    }
+
+    /** A pod gets 1 instead. */
+    @Test
+    void aboutANegativeGracePeriodInATemplate() {
+        assertThat(create("podtemplates", "{template: {spec: {terminationGracePeriodSeconds: -1}}}"))
+                .containsExactly("template.spec.terminationGracePeriodSeconds: must be >= 0; negative values are"
+                        + " invalid and will be treated as 1");
     }
 
     @ParameterizedTest

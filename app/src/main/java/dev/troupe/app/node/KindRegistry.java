@@ -15,11 +15,13 @@ import dev.troupe.resource.plan.Allocator;
 import dev.troupe.resource.plan.ResourceStrategy;
 import dev.troupe.resource.rbac.CertificateRequestStrategy;
 import dev.troupe.resource.rbac.RbacStrategy;
+import dev.troupe.service.strategy.EndpointSliceStrategy;
 import dev.troupe.service.strategy.IngressStrategy;
 import dev.troupe.service.strategy.NetworkPolicyStrategy;
 import dev.troupe.service.strategy.ServiceCidrStrategy;
 import dev.troupe.service.strategy.ServiceStrategy;
 import dev.troupe.storage.binder.ClaimStrategy;
+import dev.troupe.storage.binder.DriverStrategy;
 import dev.troupe.storage.binder.ProtectedStrategy;
 import dev.troupe.workload.DeploymentController;
 import dev.troupe.workload.ReplicaSetController;
@@ -68,6 +70,7 @@ final class KindRegistry {
                 Map.entry(Resources.DAEMON_SETS, new DaemonSetStrategy()),
                 Map.entry(Resources.STATEFUL_SETS, new StatefulSetStrategy()),
                 Map.entry(Resources.SERVICES, new ServiceStrategy(claims)),
+                Map.entry(Resources.ENDPOINT_SLICES, new EndpointSliceStrategy()),
                 Map.entry(Resources.SERVICE_CIDRS, new ServiceCidrStrategy()),
                 Map.entry(Resources.NETWORK_POLICIES, new NetworkPolicyStrategy()),
                 Map.entry(Resources.INGRESSES, new IngressStrategy()),
@@ -75,6 +78,7 @@ final class KindRegistry {
                 Map.entry(Resources.PERSISTENT_VOLUMES, ProtectedStrategy.volumes()),
                 Map.entry(Resources.PERSISTENT_VOLUME_CLAIMS, new ClaimStrategy()),
                 Map.entry(Resources.VOLUME_ATTRIBUTES_CLASSES, ProtectedStrategy.attributesClasses()),
+                Map.entry(Resources.CSI_DRIVERS, new DriverStrategy()),
                 Map.entry(Resources.FLOW_SCHEMAS, ResourceStrategy.COUNTED),
                 Map.entry(Resources.PRIORITY_LEVEL_CONFIGURATIONS, ResourceStrategy.COUNTED),
                 Map.entry("deviceclasses.resource.k8s.io", ResourceStrategy.COUNTED),

@@ -8,6 +8,7 @@ import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,11 @@ final class NodeHealthChecks {
                 () -> trouble(persistence.feed().catchUp(), "this node does not receive the commits of the others"));
         readiness.put("entities", () -> trouble(objects.get(ANY), "the entity of " + ANY + " does not answer"));
         readiness.putAll(services.checks());
-        return new HealthChecks(always, readiness, ClusterSingletons.FORMER_NAMES);
+        Map<String, String> otherNames = new HashMap<>(ClusterSingletons.FORMER_NAMES);
+        // Monitoring that is made for Kubernetes asks for these.
+        otherNames.put("etcd", "database");
+        otherNames.put("etcd-readiness", "database");
+        return new HealthChecks(always, readiness, otherNames);
     }
 
     /** Waits for any reply; empty if one comes in time, otherwise {@code trouble} and the reason. */

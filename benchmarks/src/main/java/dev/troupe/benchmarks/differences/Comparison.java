@@ -78,7 +78,8 @@ final class Comparison {
     }
 
     private static String only(Set<String> texts, Set<String> others) {
-        List<String> rest = texts.stream().filter(text -> !others.contains(text)).toList();
+        List<String> rest =
+                texts.stream().filter(text -> !others.contains(text)).toList();
         return rest.isEmpty() ? ABSENT : String.join("; ", rest);
     }
 
@@ -102,6 +103,7 @@ final class Comparison {
     }
 
     private void add(Category category, String place, String troupe, String kubernetes) {
-        found.add(new Difference(category, request.title(), place, troupe.replace('\n', ' '), kubernetes.replace('\n', ' ')));
+        found.add(new Difference(
+                category, request.title(), place, troupe.replace('\n', ' '), kubernetes.replace('\n', ' ')));
     }
 }

@@ -21,7 +21,14 @@ final class Normalization {
 
     /** Their values differ, but both must have them. */
     private static final Set<String> OWN_VALUES = Set.of(
-            "resourceVersion", "continue", "nodePort", "healthCheckNodePort", "token", "username", "clusterIP", "clusterIPs");
+            "resourceVersion",
+            "continue",
+            "nodePort",
+            "healthCheckNodePort",
+            "token",
+            "username",
+            "clusterIP",
+            "clusterIPs");
 
     /** The owners of fields differ widely, and the rest describes the user of the kubeconfig. */
     private static final List<String> LEFT_OUT = List.of("managedFields", "extra");
@@ -90,7 +97,11 @@ final class Normalization {
             ObjectNode cells = rows.addObject();
             for (int i = 0; i < definitions.size(); i++) {
                 String name = Json.text(definitions.get(i), "name");
-                cells.set(name, OWN_COLUMNS.contains(name) ? ANY_VALUE : value(row.path("cells").path(i), ""));
+                cells.set(
+                        name,
+                        OWN_COLUMNS.contains(name)
+                                ? ANY_VALUE
+                                : value(row.path("cells").path(i), ""));
             }
         }
         return normal;

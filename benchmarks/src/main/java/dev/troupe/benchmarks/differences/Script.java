@@ -39,7 +39,12 @@ final class Script {
             sample.live();
         }
         for (JsonNode object : YAML.readTree(named(resource("variants.yaml")))) {
-            new Sample((ObjectNode) object, Json.text(object, "kind") + ' ' + object.at("/metadata/name").asText()).rehearse();
+            new Sample(
+                            (ObjectNode) object,
+                            Json.text(object, "kind")
+                                    + ' '
+                                    + object.at("/metadata/name").asText())
+                    .rehearse();
         }
     }
 
@@ -72,7 +77,8 @@ final class Script {
             }
             String[] parts = named(line).split(" ", 3);
             String[] verb = parts[0].split("\\+", -1);
-            JsonNode body = parts.length > 2 ? YAML.readTree(parts[2]) : Json.object().path("none");
+            JsonNode body =
+                    parts.length > 2 ? YAML.readTree(parts[2]) : Json.object().path("none");
             String title = line.substring(0, (line + ' ').indexOf(' ', parts[0].length() + 1));
             requests.add(new Request(
                     title,
@@ -82,7 +88,9 @@ final class Script {
                     Arrays.stream(verb, 1, verb.length)
                             .map(option -> Option.valueOf(option.toUpperCase(Locale.ROOT)))
                             .collect(Collectors.toSet())));
-            if (verb[0].equals("POST") && !parts[1].contains("/namespaces/") && body.at("/metadata/name").isTextual()) {
+            if (verb[0].equals("POST")
+                    && !parts[1].contains("/namespaces/")
+                    && body.at("/metadata/name").isTextual()) {
                 created.add(parts[1] + '/' + body.at("/metadata/name").asText());
             }
         }

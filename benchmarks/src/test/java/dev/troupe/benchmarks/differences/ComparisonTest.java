@@ -19,14 +19,19 @@ class ComparisonTest {
     void whatMustDifferIsNoDifference() {
         assertThat(Comparison.of(
                         GET,
-                        response(200, "{'resourceVersion':'1','at':'2026-01-01T00:00:00Z','name':'kube-api-access-abcde'}"),
-                        response(200, "{'name':'kube-api-access-fghij','resourceVersion':'2','at':'2027-01-01T00:00:00Z'}")))
+                        response(
+                                200,
+                                "{'resourceVersion':'1','at':'2026-01-01T00:00:00Z','name':'kube-api-access-abcde'}"),
+                        response(
+                                200,
+                                "{'name':'kube-api-access-fghij','resourceVersion':'2','at':'2027-01-01T00:00:00Z'}")))
                 .isEmpty();
     }
 
     @Test
     void namesEachDifferenceWithItsClass() {
-        assertThat(Comparison.of(GET, response(200, "{'a':[{}]}"), response(200, "{'a':[{'b':null}]}", "299 - \"old\"")))
+        assertThat(Comparison.of(
+                        GET, response(200, "{'a':[{}]}"), response(200, "{'a':[{'b':null}]}", "299 - \"old\"")))
                 .map(Difference::toString)
                 .containsExactly(
                         "objects | Pod: get | /a/0/b | troupe: (absent) | kubernetes: null",
@@ -41,13 +46,16 @@ class ComparisonTest {
         Report report = new Report();
         report.add(List.of());
         report.add(Comparison.of(
-                new Request("ServiceCIDR further: dry run", "POST", "/", ""), response(403, "{}"), response(201, "{}")));
+                new Request("ServiceCIDR further: dry run", "POST", "/", ""),
+                response(403, "{}"),
+                response(201, "{}")));
         assertThat(report.isClean()).isTrue();
 
         report.add(Comparison.of(GET, response(200, "{'a':1}"), response(200, "{'a':2}")));
         assertThat(report.isClean()).isFalse();
         assertThat(report.lines(false).getLast())
-                .isEqualTo("differences requests=3 same=1 known=1 different=1 codes=0 messages=0 objects=1 tables=0 warnings=0");
+                .isEqualTo(
+                        "differences requests=3 same=1 known=1 different=1 codes=0 messages=0 objects=1 tables=0 warnings=0");
     }
 
     @Test
@@ -55,6 +63,7 @@ class ComparisonTest {
         List<Request> requests = new Script("name").requests();
         assertThat(Kinds.builtIn().all())
                 .filteredOn(kind -> !kind.group().equals("troupe.dev"))
-                .allMatch(kind -> requests.stream().anyMatch(request -> request.path().endsWith('/' + kind.plural() + "?dryRun=All")));
+                .allMatch(kind -> requests.stream()
+                        .anyMatch(request -> request.path().endsWith('/' + kind.plural() + "?dryRun=All")));
     }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.expression.admission;
 
-import dev.troupe.expression.Syntax;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
 import dev.cel.bundle.CelFactory;
@@ -14,6 +13,7 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.troupe.api.Failures;
 import dev.troupe.expression.AuthorizerFunctions;
 import dev.troupe.expression.KubernetesFunctions;
+import dev.troupe.expression.Syntax;
 import dev.troupe.expression.cost.CostedProgram;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.troupe.resource.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
@@ -201,6 +202,7 @@ public final class ObjectEngine {
         rules.recordCreator(object, request.options().caller());
         warnings = Warnings.join(warnings, GatedFields.drop(kind, null, object));
         format.complete(object);
+        format.completeChanges(MissingNode.getInstance(), object);
         rules.grant(object, granted);
         refuse(format.create(object), name);
         refuse(rules.validate(null, object), name);
@@ -347,14 +349,17 @@ public final class ObjectEngine {
         GatedFields.drop(kind, before, next);
         format.complete(next);
         format.emptyParts().removeAdded(before, next);
-        if (!isStatus) {
+        if (isStatus) {
+            rules.recordTransitions(before, next, now);
+        } else {
+            format.completeChanges(before, next);
             rules.grant(next, granted);
         }
         refuse(format.update(subresource, before, next, warnings), current.key().name());
         if (!isStatus) {
             // As in Kubernetes, binding a pod to a node does not change its generation.
             if (rules.countsGenerations() && !subresource.equals(BINDING)) {
-                ObjectMetaFields.countGeneration(before, next);
+                ObjectMetaFields.countGeneration(before, next, rules.countedMetadata());
             }
             refuse(rules.validate(before, next), current.key().name());
             claim(before, next);

@@ -59,9 +59,16 @@ final class ObjectMetaFields {
         next.set("metadata", body.get("metadata"));
     }
 
-    /** Increments the generation if anything except metadata and status differs. */
-    static void countGeneration(ObjectNode current, ObjectNode next) {
-        if (!content(current).equals(content(next))) {
+    /**
+     * Increments the generation if anything except metadata and status differs.
+     *
+     * @param counted the fields of the metadata that count too
+     */
+    static void countGeneration(ObjectNode current, ObjectNode next, List<String> counted) {
+        JsonNode from = current.path("metadata");
+        JsonNode to = next.path("metadata");
+        if (!content(current).equals(content(next))
+                || counted.stream().anyMatch(field -> !from.path(field).equals(to.path(field)))) {
             bumpGeneration(next);
         }
     }

@@ -103,6 +103,14 @@ public interface ResourceStrategy {
         return false;
     }
 
+    /** The fields of the metadata whose changes count as generations too. */
+    default List<String> countedMetadata() {
+        return List.of();
+    }
+
+    /** Adds the times of its changes to a status that is being written. */
+    default void recordTransitions(JsonNode current, ObjectNode next, Instant now) {}
+
     /**
      * How long the object stays after a request to delete it, in seconds; 0 removes it at once.
      *

@@ -68,6 +68,7 @@ public final class ServiceStrategy implements ResourceStrategy {
                 dropUnchanged(before, after, "externalTrafficPolicy");
             }
             balancer(before, after, next);
+            IpFamilies.update(before, after);
         }
         normalize(next);
     }
@@ -163,12 +164,7 @@ public final class ServiceStrategy implements ResourceStrategy {
             spec.putArray("clusterIPs").add(one);
         }
         if (!Json.text(spec, "type").equals("ExternalName")) {
-            if (spec.path("ipFamilies").isEmpty()) {
-                spec.putArray("ipFamilies").add("IPv4");
-            }
-            if (Json.text(spec, "ipFamilyPolicy").isEmpty()) {
-                spec.put("ipFamilyPolicy", "SingleStack");
-            }
+            IpFamilies.complete(spec);
         }
     }
 

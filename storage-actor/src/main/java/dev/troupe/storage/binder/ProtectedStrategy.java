@@ -17,7 +17,7 @@ public record ProtectedStrategy(String finalizer) implements ResourceStrategy {
     }
 
     public static ResourceStrategy volumes() {
-        return new ProtectedStrategy(VOLUME_FINALIZER);
+        return new VolumeStrategy();
     }
 
     @Override
