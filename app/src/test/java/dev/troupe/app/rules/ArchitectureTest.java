@@ -87,6 +87,7 @@ class ArchitectureTest {
             "Watchdog",
             // Settings of the kernel.
             "BridgeNetfilter",
+            "ConntrackSettings",
             "Forwarding",
             "LinuxPodNetwork",
             "NodeCgroup",
