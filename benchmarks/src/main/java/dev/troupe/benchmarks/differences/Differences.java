@@ -23,7 +23,7 @@ public final class Differences {
         Report report = new Report();
         try {
             for (Request request : script.requests()) {
-                report.add(Comparison.of(request, send(troupe, request), send(kubernetes, request)));
+                report.add(ResponseComparison.of(request, send(troupe, request), send(kubernetes, request)));
             }
         } finally {
             remove(kubernetes, script.created());

@@ -13,19 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Compares the responses of both clusters to one request. */
-final class Comparison {
+final class ResponseComparison {
     private static final String ABSENT = "(absent)";
     private static final Pattern WARNING = Pattern.compile("299 - \"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     private final Request request;
     private final List<Difference> found = new ArrayList<>();
 
-    private Comparison(Request request) {
+    private ResponseComparison(Request request) {
         this.request = request;
     }
 
     static List<Difference> of(Request request, Response troupe, Response kubernetes) {
-        Comparison comparison = new Comparison(request);
+        ResponseComparison comparison = new ResponseComparison(request);
         if (troupe.code() != kubernetes.code()) {
             comparison.add(Category.CODES, "", outcome(troupe), outcome(kubernetes));
         } else if (!request.has(Option.CODE)) {

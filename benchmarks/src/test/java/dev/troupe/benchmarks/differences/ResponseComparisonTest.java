@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ComparisonTest {
+class ResponseComparisonTest {
     private static final Request GET = new Request("Pod: get", "GET", "/", "");
 
     private static Response response(int code, String body, String... warnings) {
@@ -17,7 +17,7 @@ class ComparisonTest {
 
     @Test
     void whatMustDifferIsNoDifference() {
-        assertThat(Comparison.of(
+        assertThat(ResponseComparison.of(
                         GET,
                         response(
                                 200,
@@ -30,13 +30,13 @@ class ComparisonTest {
 
     @Test
     void namesEachDifferenceWithItsClass() {
-        assertThat(Comparison.of(
+        assertThat(ResponseComparison.of(
                         GET, response(200, "{'a':[{}]}"), response(200, "{'a':[{'b':null}]}", "299 - \"old\"")))
                 .map(Difference::toString)
                 .containsExactly(
                         "objects | Pod: get | /a/0/b | troupe: (absent) | kubernetes: null",
                         "warnings | Pod: get |  | troupe: (absent) | kubernetes: old");
-        assertThat(Comparison.of(GET, response(200, "{}"), response(422, "{'message':'no'}")))
+        assertThat(ResponseComparison.of(GET, response(200, "{}"), response(422, "{'message':'no'}")))
                 .map(Difference::toString)
                 .containsExactly("codes | Pod: get |  | troupe: 200 | kubernetes: 422 no");
     }
@@ -45,13 +45,13 @@ class ComparisonTest {
     void onlyUnknownDifferencesFailAReport() throws IOException {
         Report report = new Report();
         report.add(List.of());
-        report.add(Comparison.of(
+        report.add(ResponseComparison.of(
                 new Request("ServiceCIDR further: dry run", "POST", "/", ""),
                 response(403, "{}"),
                 response(201, "{}")));
         assertThat(report.isClean()).isTrue();
 
-        report.add(Comparison.of(GET, response(200, "{'a':1}"), response(200, "{'a':2}")));
+        report.add(ResponseComparison.of(GET, response(200, "{'a':1}"), response(200, "{'a':2}")));
         assertThat(report.isClean()).isFalse();
         assertThat(report.lines(false).getLast())
                 .isEqualTo(
