@@ -3,6 +3,7 @@ package dev.troupe.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Settings in annotations, most of which have become fields. Older manifests still use them, and Kubernetes obeys. */
@@ -60,5 +61,10 @@ public final class OldAnnotations {
                 .map(String::strip)
                 .filter(item -> !item.isEmpty())
                 .toList();
+    }
+
+    /** Whether an update changes an annotation. Only then is it checked: older versions have stored any value. */
+    public static boolean differs(JsonNode old, JsonNode next, String annotation) {
+        return !Objects.equals(find(old, annotation), find(next, annotation));
     }
 }

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * The metadata that a write of the status cannot change. As in Kubernetes, this depends on the kind: the older ones let
- * everything through, and their controllers use that for annotations.
+ * labels, annotations and finalizers through, and their controllers use that. Unlike there, no kind lets owners through:
+ * the garbage collector would delete an object whose owner does not exist.
  */
 public final class StatusMetadata {
     private static final List<String> ALL = List.of("labels", "annotations", "finalizers", "ownerReferences");
@@ -17,8 +18,7 @@ public final class StatusMetadata {
             return ALL;
         }
         return switch (kind.resource()) {
-            case Resources.PODS -> List.of("ownerReferences");
-            case Resources.DEPLOYMENTS -> List.of("labels");
+            case Resources.DEPLOYMENTS -> List.of("labels", "ownerReferences");
             case Resources.API_SERVICES,
                     Resources.FLOW_SCHEMAS,
                     Resources.PRIORITY_LEVEL_CONFIGURATIONS,
@@ -26,7 +26,7 @@ public final class StatusMetadata {
                     Resources.VALIDATING_POLICIES,
                     Resources.VOLUME_ATTACHMENTS,
                     "resourceclaims.resource.k8s.io" -> ALL;
-            default -> List.of();
+            default -> List.of("ownerReferences");
         };
     }
 }

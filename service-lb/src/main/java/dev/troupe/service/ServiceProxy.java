@@ -1,7 +1,5 @@
 package dev.troupe.service;
 
-import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.service.plan.Place;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
@@ -9,11 +7,13 @@ import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.plan.PeerMachine;
+import dev.troupe.service.plan.Place;
 import dev.troupe.service.plan.ServicePort;
 import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.plan.ServiceTable;

@@ -120,7 +120,9 @@ class ServiceProxyTest {
     @Test
     void aNodeThatGetsAZoneKeepsToTheEndpointsForIt() {
         create("web", "{\"clusterIP\": \"10.96.0.7\", \"ports\": [{\"port\": 80, \"protocol\": \"TCP\"}]}");
-        cluster.edit(new ResourceKey(Resources.ENDPOINT_SLICES, "default", "web"), slice -> slice.set("endpoints", Json.read("""
+        cluster.edit(
+                new ResourceKey(Resources.ENDPOINT_SLICES, "default", "web"),
+                slice -> slice.set("endpoints", Json.read("""
             [{"addresses": ["10.244.2.7"], "hints": {"forZones": [{"name": "east"}]}},
              {"addresses": ["10.244.3.7"], "hints": {"forZones": [{"name": "west"}]}}]""")));
         await().atMost(TIMEOUT).until(() -> applied("10.244.3.7"));

@@ -72,13 +72,21 @@ final class PersistentVolumeValidation implements KindValidation {
         }
         ClaimSpecRules.className(spec, "storageClassName", Path.SPEC, errors);
         ClaimSpecRules.volumeMode(spec, Path.SPEC, errors);
+        ClaimSpecRules.className(spec, "volumeAttributesClassName", Path.SPEC, errors);
+    }
+
+    @Override
+    public void create(ObjectNode volume, Errors errors) {
+        annotatedOptions(volume, errors);
+    }
+
+    private static void annotatedOptions(ObjectNode volume, Errors errors) {
         if (OldAnnotations.find(volume, OldAnnotations.MOUNT_OPTIONS) != null
-                && WITH_OPTIONS.stream().noneMatch(spec::has)) {
+                && WITH_OPTIONS.stream().noneMatch(Fields.object(volume, "spec")::has)) {
             errors.forbidden(
                     Path.METADATA.child("annotations").child(OldAnnotations.MOUNT_OPTIONS),
                     "may not specify mount options for this volume type");
         }
-        ClaimSpecRules.className(spec, "volumeAttributesClassName", Path.SPEC, errors);
     }
 
     private static void capacity(JsonNode capacity, Errors errors) {
@@ -154,6 +162,9 @@ final class PersistentVolumeValidation implements KindValidation {
 
     @Override
     public void update(ObjectNode old, ObjectNode next, Errors errors) {
+        if (OldAnnotations.differs(old, next, OldAnnotations.MOUNT_OPTIONS)) {
+            annotatedOptions(next, errors);
+        }
         JsonNode before = Fields.object(old, "spec");
         JsonNode after = Fields.object(next, "spec");
         for (String source : SOURCES) {

@@ -47,16 +47,15 @@ final class ServiceValidation implements KindValidation {
         }
         policies(spec, type, errors);
         outside(spec, type, errors);
-        annotatedSources(service, type, errors);
     }
 
-    private static void annotatedSources(ObjectNode service, String type, Errors errors) {
+    private static void annotatedSources(ObjectNode service, Errors errors) {
         if (OldAnnotations.find(service, OldAnnotations.SOURCE_RANGES) == null
                 || !service.at("/spec/loadBalancerSourceRanges").isEmpty()) {
             return;
         }
         Path path = Path.METADATA.child("annotations").key(OldAnnotations.SOURCE_RANGES);
-        if (!type.equals("LoadBalancer")) {
+        if (!service.at("/spec/type").asText().equals("LoadBalancer")) {
             errors.forbidden(path, "may only be used when `type` is 'LoadBalancer'");
         }
         OldAnnotations.sourceRanges(service).forEach(range -> Addresses.cidr(range, path, errors));
@@ -247,6 +246,7 @@ final class ServiceValidation implements KindValidation {
     @Override
     public void create(ObjectNode object, Errors errors) {
         sameAddress(Fields.object(object, "spec"), errors);
+        annotatedSources(object, errors);
     }
 
     private static void policies(JsonNode spec, String type, Errors errors) {
@@ -274,6 +274,10 @@ final class ServiceValidation implements KindValidation {
     public void update(ObjectNode old, ObjectNode next, Errors errors) {
         JsonNode before = Fields.object(old, "spec");
         JsonNode after = Fields.object(next, "spec");
+        if (OldAnnotations.differs(old, next, OldAnnotations.SOURCE_RANGES)
+                || !Fields.text(before, "type").equals(Fields.text(after, "type"))) {
+            annotatedSources(next, errors);
+        }
         boolean had = !Fields.text(before, "type").equals("ExternalName")
                 && !Fields.text(before, "clusterIP").isEmpty();
         boolean has = !Fields.text(after, "type").equals("ExternalName");

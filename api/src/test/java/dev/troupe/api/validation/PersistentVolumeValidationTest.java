@@ -120,6 +120,15 @@ final class PersistentVolumeValidationTest {
                         + " specify mount options for this volume type");
     }
 
+    @Test
+    void aVolumeThatHasTheAnnotationAlreadyCanBeChanged() {
+        ObjectNode plain = volume("capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /a}");
+        ObjectNode stored = annotated(plain.deepCopy(), "mount-options", "ro");
+        assertThat(update(stored, with(stored.deepCopy(), "/spec/capacity/storage", "2Gi")))
+                .isEmpty();
+        assertThat(update(plain, stored)).hasSize(1);
+    }
+
     private static ObjectNode annotated(ObjectNode object, String name, String value) {
         object.withObject("/metadata/annotations").put("volume.beta.kubernetes.io/" + name, value);
         return object;

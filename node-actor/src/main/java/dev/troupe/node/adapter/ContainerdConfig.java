@@ -1,6 +1,8 @@
 package dev.troupe.node.adapter;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** containerd's configuration file, as a pure function of the settings. */
@@ -49,9 +51,7 @@ final class ContainerdConfig {
           tolerate_missing_hugetlb_controller = true
 
           [plugins."io.containerd.grpc.v1.cri".cni]
-            # containerd before 2.1 reads the first, later ones the second.
-            bin_dir = %s
-            bin_dirs = [%s]
+            %s
             conf_dir = %s
 
           [plugins."io.containerd.grpc.v1.cri".registry]
@@ -69,9 +69,12 @@ final class ContainerdConfig {
                 Root = %s
         """;
 
+    private static final Pattern VERSION = Pattern.compile(" v?([1-9]\\d?\\.\\d{1,2})\\.\\d");
+
     private ContainerdConfig() {}
 
-    static String toml(ContainerdSettings settings, OciRuntime runtime) {
+    /** @param version the output of {@code containerd --version} */
+    static String toml(ContainerdSettings settings, OciRuntime runtime, String version) {
         String disabled =
                 DISABLED_PLUGINS.stream().map(plugin -> "  " + quoted(plugin)).collect(Collectors.joining(",\n"));
         return FILE.formatted(
@@ -82,12 +85,19 @@ final class ContainerdConfig {
                 quoted(settings.socket() + ".ttrpc"),
                 quoted(settings.pauseImage()),
                 settings.restrictOomScoreAdj(),
-                quoted(settings.cniPlugins()),
-                quoted(settings.cniPlugins()),
+                plugins(quoted(settings.cniPlugins()), version),
                 quoted(settings.cniConfig()),
                 quoted(settings.registries()),
                 quoted(runtime.binary()),
                 quoted(settings.ociState()));
+    }
+
+    /** containerd 2.1 has a new name for the folder of CNI plugins, and refuses a file with both. */
+    private static String plugins(String folder, String version) {
+        Matcher number = VERSION.matcher(version);
+        boolean newer = number.find()
+                && Runtime.Version.parse(number.group(1) + ".1").compareTo(Runtime.Version.parse("2.1")) >= 0;
+        return newer ? "bin_dirs = [" + folder + "]" : "bin_dir = " + folder;
     }
 
     private static String quoted(Object value) {

@@ -1,6 +1,7 @@
 package dev.troupe.node.adapter;
 
 import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,8 +44,8 @@ final class ContainerdFolder {
         Path program = settings.containerd();
         String build = program + " " + Files.size(program) + " " + Files.getLastModifiedTime(program);
         changed |= write(settings.directory().resolve("program"), build, DurableFiles.Access.READABLE);
-        return write(settings.configFile(), ContainerdConfig.toml(settings, runtime), DurableFiles.Access.READABLE)
-                || changed;
+        String config = ContainerdConfig.toml(settings, runtime, Subprocess.output(program.toString(), "--version"));
+        return write(settings.configFile(), config, DurableFiles.Access.READABLE) || changed;
     }
 
     /** Writes the wrapper script that a runtime may need. Returns whether it has changed. */

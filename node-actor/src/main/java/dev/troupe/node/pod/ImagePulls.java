@@ -3,6 +3,8 @@ package dev.troupe.node.pod;
 import dev.troupe.node.plan.Pods;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +22,11 @@ public final class ImagePulls {
     private final int limit;
     private final Executor executor;
     private final Map<String, Set<Need>> needs = new HashMap<>();
-    private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
-    private int running;
+    private final Deque<Turn> waiting = new ArrayDeque<>();
+    /** The image of each running pull. */
+    private final List<String> running = new ArrayList<>();
+
+    private record Turn(String image, CompletableFuture<Void> come) {}
 
     /** @param limit 0 for none */
     public ImagePulls(int limit, Executor executor) {
@@ -60,11 +65,11 @@ public final class ImagePulls {
     CompletionStage<String> run(Need need, Supplier<CompletionStage<String>> start) {
         CompletableFuture<String> result = new CompletableFuture<>();
         need.ended().thenRun(() -> result.cancel(true));
-        turn().thenRunAsync(() -> pull(start, result), executor);
+        turn(need.image()).thenRunAsync(() -> pull(need.image(), start, result), executor);
         return result;
     }
 
-    private void pull(Supplier<CompletionStage<String>> start, CompletableFuture<String> result) {
+    private void pull(String image, Supplier<CompletionStage<String>> start, CompletableFuture<String> result) {
         CompletableFuture<String> pull;
         try {
             pull = result.isDone() ? result : start.get().toCompletableFuture();
@@ -74,7 +79,7 @@ public final class ImagePulls {
         CompletableFuture<String> begun = pull;
         result.whenComplete((_, _) -> begun.cancel(true));
         begun.whenComplete((ref, failure) -> {
-            passTurnOn();
+            passTurnOn(image);
             if (failure == null) {
                 result.complete(ref);
             } else {
@@ -83,23 +88,31 @@ public final class ImagePulls {
         });
     }
 
-    private synchronized CompletableFuture<Void> turn() {
-        CompletableFuture<Void> turn = new CompletableFuture<>();
-        if (running < limit) {
-            running++;
-            turn.complete(null);
-        } else {
-            waiting.add(turn);
-        }
-        return turn;
+    private synchronized CompletableFuture<Void> turn(String image) {
+        Turn turn = new Turn(image, new CompletableFuture<>());
+        waiting.add(turn);
+        startNext();
+        return turn.come();
     }
 
-    private synchronized void passTurnOn() {
-        CompletableFuture<Void> next = waiting.poll();
-        if (next == null) {
-            running--;
-        } else {
-            next.complete(null);
+    private synchronized void passTurnOn(String image) {
+        running.remove(image);
+        startNext();
+    }
+
+    /** One image never has all turns: the pods of one workload whose registry is silent would hold up all others. */
+    private void startNext() {
+        if (running.size() >= limit) {
+            return;
         }
+        waiting.stream()
+                .filter(turn -> Collections.frequency(running, turn.image()) < Math.max(1, limit - 1))
+                .findFirst()
+                .ifPresent(turn -> {
+                    waiting.remove(turn);
+                    running.add(turn.image());
+                    turn.come().complete(null);
+                    startNext();
+                });
     }
 }

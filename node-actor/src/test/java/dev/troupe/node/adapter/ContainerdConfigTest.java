@@ -15,7 +15,7 @@ class ContainerdConfigTest {
 
     @Test
     void everythingLiesInTheNodesFolder() {
-        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN))
+        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN, ""))
                 .contains("version = 2\n")
                 .contains("root = \"/var/lib/troupe/node/containerd/root\"\n")
                 .contains("state = \"/var/lib/troupe/node/containerd/state\"\n")
@@ -30,14 +30,28 @@ class ContainerdConfigTest {
 
     @Test
     void suitsNewerVersionsToo() {
-        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN))
-                .contains("[plugins.\"io.containerd.nri.v1.nri\"]\n  disable = true\n")
-                .contains("bin_dir = \"/usr/lib/cni\"\n", "bin_dirs = [\"/usr/lib/cni\"]\n");
+        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN, ""))
+                .contains("[plugins.\"io.containerd.nri.v1.nri\"]\n  disable = true\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            containerd github.com/containerd/containerd 1.6.20~ds1 1.6.20~ds1-1 | bin_dir = "/usr/lib/cni"
+            containerd github.com/containerd/containerd/v2 v2.0.5 fb4c30d       | bin_dir = "/usr/lib/cni"
+            containerd github.com/containerd/containerd/v2 2.1.9+ds1 2.1.9      | bin_dirs = ["/usr/lib/cni"]
+            containerd containerd.io v2.10.0 1c4457e                            | bin_dirs = ["/usr/lib/cni"]
+            containerd unknown                                                  | bin_dir = "/usr/lib/cni"
+            """)
+    void namesTheFolderOfPluginsOnceAsTheVersionExpects(String version, String line) {
+        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN, version))
+                .contains(line)
+                .containsOnlyOnce("bin_dir");
     }
 
     @Test
     void keepsTheOldLinuxRuntimePluginWithoutWhichCriDoesNotLoad() {
-        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN)).doesNotContain("io.containerd.runtime.v1.linux");
+        assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN, ""))
+                .doesNotContain("io.containerd.runtime.v1.linux");
     }
 
     @Test

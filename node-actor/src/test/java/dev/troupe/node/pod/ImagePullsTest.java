@@ -16,10 +16,24 @@ class ImagePullsTest {
     private final Map<String, CompletableFuture<String>> started = new LinkedHashMap<>();
 
     private CompletableFuture<String> pull(String pod) {
+        return pull(pod, "image-of-" + pod);
+    }
+
+    private CompletableFuture<String> pull(String pod, String image) {
         return pulls.run(
-                        pulls.need(pod, "c", "image"),
-                        () -> started.computeIfAbsent(pod, _ -> new CompletableFuture<>()))
+                        pulls.need(pod, "c", image), () -> started.computeIfAbsent(pod, _ -> new CompletableFuture<>()))
                 .toCompletableFuture();
+    }
+
+    @Test
+    void oneImageLeavesATurnForOthers() {
+        pull("a", "silent");
+        pull("b", "silent");
+        pull("c", "other");
+        assertThat(started.keySet()).containsExactly("a", "c");
+
+        Objects.requireNonNull(started.get("a")).complete("ref");
+        assertThat(started.keySet()).containsExactly("a", "c", "b");
     }
 
     @Test

@@ -144,12 +144,12 @@ final class NodePortAllocator {
                                 : new WriteRequest.Create(KEY, kept, options));
     }
 
-    /** Releases those ports of an owner that are unused. */
-    CompletionStage<?> release(ResourceKey owner, Predicate<String> unused) {
+    /** Releases those ports of an owner that are unused. Tells whether there were any. */
+    CompletionStage<Boolean> release(ResourceKey owner, Predicate<String> unused) {
         return release(owner, unused, 0);
     }
 
-    private CompletionStage<Void> release(ResourceKey owner, Predicate<String> unused, int attempt) {
+    private CompletionStage<Boolean> release(ResourceKey owner, Predicate<String> unused, int attempt) {
         return read().thenCompose(kept -> {
             ObjectNode data = Json.child(kept, "data");
             List<String> gone = data.properties().stream()
@@ -158,14 +158,27 @@ final class NodePortAllocator {
                     .filter(unused)
                     .toList();
             if (gone.isEmpty()) {
-                return CompletableFuture.completedFuture(null);
+                return CompletableFuture.completedFuture(false);
             }
             data.remove(gone);
             return write(kept)
-                    .<Void>thenApply(written -> null)
+                    .thenApply(written -> true)
                     .exceptionallyCompose(failure -> code(failure) == CONFLICT && attempt < ATTEMPTS
                             ? release(owner, unused, attempt + 1)
                             : CompletableFuture.failedFuture(failure));
+        });
+    }
+
+    /** Allocates those ports that a Service has and that are listed for nobody. */
+    CompletionStage<?> restore(ResourceKey owner, List<String> ports) {
+        return read().thenCompose(kept -> {
+            ObjectNode data = Json.child(kept, "data");
+            List<String> missing =
+                    ports.stream().filter(port -> !data.has(port)).toList();
+            missing.forEach(port -> data.put(port, name(owner)));
+            return missing.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : write(kept).thenApply(written -> null);
         });
     }
 

@@ -114,8 +114,10 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
                 .find(service)
                 .map(found -> ServiceSpecs.nodePorts(found.tree()))
                 .orElse(List.of());
-        return ports.release(service, port -> !kept.contains(port))
-                .handle((done, failure) -> failure == null ? ReconcileResult.NOTHING : ReconcileResult.FAILED);
+        // A released port may be that of a Service of the same name that is being created. The second look restores it.
+        return ports.restore(service, kept)
+                .thenCompose(restored -> ports.release(service, port -> !kept.contains(port)))
+                .thenApply(released -> released ? ReconcileResult.again(REPLACEMENT) : ReconcileResult.NOTHING);
     }
 
     private CompletionStage<ReconcileResult> address(ResourceKey key) {

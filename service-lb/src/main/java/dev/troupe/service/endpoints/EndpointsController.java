@@ -1,6 +1,5 @@
 package dev.troupe.service.endpoints;
 
-import dev.troupe.service.plan.Place;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
@@ -16,6 +15,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.plan.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

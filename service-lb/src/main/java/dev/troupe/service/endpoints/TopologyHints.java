@@ -1,11 +1,12 @@
 package dev.troupe.service.endpoints;
 
-import dev.troupe.api.Json;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.service.plan.Place;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.service.plan.Place;
 import java.util.List;
 import java.util.function.UnaryOperator;
+
 /** Writes the zones of endpoints, and the hints for a Service's {@code trafficDistribution}. */
 final class TopologyHints {
     private TopologyHints() {}

@@ -3,6 +3,7 @@ package dev.troupe.service.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
+
 /**
  * Where a node is, and so which endpoints it prefers.
  *
@@ -35,8 +36,10 @@ public record Place(String node, String zone) {
             return List.of();
         }
         return endpoints.stream()
-                .filter(endpoint ->
-                        endpoint.path("hints").path(kind).findValuesAsText("name").contains(name))
+                .filter(endpoint -> endpoint.path("hints")
+                        .path(kind)
+                        .findValuesAsText("name")
+                        .contains(name))
                 .toList();
     }
 }

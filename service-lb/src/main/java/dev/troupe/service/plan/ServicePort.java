@@ -44,7 +44,8 @@ public record ServicePort(
      * @param ready false if it only serves while it terminates
      * @param preferred whether its hints ask this node to use it, and not the others
      */
-    public record Backend(IpAddress address, int port, boolean local, boolean ready, boolean preferred) implements Comparable<Backend> {
+    public record Backend(IpAddress address, int port, boolean local, boolean ready, boolean preferred)
+            implements Comparable<Backend> {
         /** A ready one. */
         public Backend(IpAddress address, int port, boolean local) {
             this(address, port, local, true, false);
@@ -198,7 +199,8 @@ public record ServicePort(
                 boolean local = Json.text(endpoint, "nodeName").equals(place.node());
                 JsonNode conditions = endpoint.path("conditions");
                 if (conditions.path("ready").asBoolean(true)) {
-                    ready.add(new Backend(address.get(), target, local, true, !preferred.isEmpty() && preferred.contains(endpoint)));
+                    ready.add(new Backend(
+                            address.get(), target, local, true, !preferred.isEmpty() && preferred.contains(endpoint)));
                 } else if (conditions.path("serving").asBoolean()
                         && conditions.path("terminating").asBoolean()) {
                     ending.add(new Backend(address.get(), target, local, false, false));

@@ -1,22 +1,22 @@
 package dev.troupe.service.plan;
 
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceTableTest {
     private static JsonNode service(String name, String more) {
@@ -138,8 +138,8 @@ class ServiceTableTest {
     void aNodeWhosePodsEndServesItsClientsButIsNotHealthy() {
         JsonNode slice =
                 slice("web", endpoint("10.17.1.8", "node-1", ENDING) + "," + endpoint("10.17.2.3", "node-2", READY));
-        List<ServicePort> ports = ServicePort.of(
-                service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), HERE, Set.of());
+        List<ServicePort> ports =
+                ServicePort.of(service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), HERE, Set.of());
         assertThat(ServicePort.localBackends(ports)).isZero();
         assertThat(ServiceTable.of(ports).nodeBackends()).containsEntry("tcp . 30080 . 0", "10.17.1.8 . 8080");
         assertThat(ServiceTable.of(ports).backends().values()).containsExactly("10.17.2.3 . 8080");

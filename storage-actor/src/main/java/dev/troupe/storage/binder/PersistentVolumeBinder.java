@@ -273,7 +273,12 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     private CompletionStage<ReconcileResult> reconcile(Volume volume) {
         Volume.ClaimReference reference = volume.claim();
         if (reference == null || reference.uid().isEmpty()) {
-            return volume.phase().equals("Available") ? ReconcileResult.nothing() : writer.phase(volume, "Available");
+            // A recycler that is left must not start once the volume has a new owner.
+            return ReconcileResult.all(List.of(
+                    helpers.stop(HelperPods.Task.RECYCLE, volume.name()),
+                    volume.phase().equals("Available")
+                            ? ReconcileResult.nothing()
+                            : writer.phase(volume, "Available")));
         }
         Claim claim = claims.get(
                 new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, reference.namespace(), reference.name()));
@@ -282,7 +287,8 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
         }
         boolean elsewhere = !claim.volumeName().isEmpty() && !claim.volumeName().equals(volume.name());
         if (!elsewhere) {
-            return ReconcileResult.nothing(); // the claim's reconciliation completes the binding
+            // The claim's reconciliation completes the binding.
+            return helpers.stop(HelperPods.Task.RECYCLE, volume.name());
         }
         return !volume.provisioner().isEmpty() && volume.policy().equals("Delete")
                 ? reclaimer.reclaim(volume)

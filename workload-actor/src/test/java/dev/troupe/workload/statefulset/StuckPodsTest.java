@@ -76,6 +76,19 @@ class StuckPodsTest {
     }
 
     @Test
+    void aPodThatHasBeenReadyIsAwaitedAlsoIfItsUpdateIsOvertaken() {
+        run("db-0", "db-1");
+        use("second");
+        stopped("db-1");
+        cluster.ready(cluster.pod("db-0"), false);
+        run("db-1");
+        cluster.ready(cluster.pod("db-1"), false);
+        cluster.ready(cluster.pod("db-0"), true);
+        use("typo");
+        assertThat(pods()).containsExactly("first", "second");
+    }
+
+    @Test
     void aPodThatStartsHasFiveMinutes() {
         use("second");
         pass(Duration.ofMinutes(4));
