@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.admission;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.KindDefinition;
@@ -29,6 +30,7 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +41,12 @@ import java.util.concurrent.CompletionStage;
  * any other.
  */
 public final class AdmissionChain implements ObjectClient {
+    /**
+     * A create carries the object also as its client sent it, and both copies must fit into a message between nodes. The
+     * creator of a larger object owns what admission adds.
+     */
+    private static final int LARGEST_SENT_TWICE = 500_000;
+
     /** The kinds to whose new objects the plugins add fields. */
     private static final Set<String> FILLED =
             Set.of(Resources.PODS, Resources.INGRESSES, Resources.PERSISTENT_VOLUME_CLAIMS);
@@ -141,7 +149,9 @@ public final class AdmissionChain implements ObjectClient {
         if (filled && request instanceof WriteRequest.Patch patch && AppliedObjects.isApply(patch)) {
             return applies.write(patch, this::send);
         }
-        if (request instanceof WriteRequest.Create create && (filled || mutation.concerns(create))) {
+        if (request instanceof WriteRequest.Create create
+                && (filled || mutation.concerns(create))
+                && characters(create.object()) < LARGEST_SENT_TWICE) {
             return send(new WriteRequest.Create(
                     create.key(),
                     create.object(),
@@ -149,6 +159,18 @@ public final class AdmissionChain implements ObjectClient {
                     create.object().deepCopy()));
         }
         return send(request);
+    }
+
+    /** The length of all names and values. */
+    private static long characters(JsonNode node) {
+        long count = node.isTextual() ? node.textValue().length() : 1;
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            count += field.getKey().length();
+        }
+        for (JsonNode child : node) {
+            count += characters(child);
+        }
+        return count;
     }
 
     private CompletionStage<WriteResponse> send(WriteRequest request) {

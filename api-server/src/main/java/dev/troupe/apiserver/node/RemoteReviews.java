@@ -139,7 +139,8 @@ public final class RemoteReviews implements KubeletReviews {
             if (asked != null) {
                 return asked;
             }
-            if (open.size() >= MOST_OPEN) {
+            // Invalid tokens must not keep out a caller that was accepted before.
+            if (open.size() >= MOST_OPEN && accepted.getIfPresent(key) == null) {
                 return CompletableFuture.failedFuture(Turn.BUSY);
             }
             CompletableFuture<V> answer = ask.get().toCompletableFuture();
@@ -152,6 +153,7 @@ public final class RemoteReviews implements KubeletReviews {
             if (value != null) {
                 boolean yes = isAccepted.test(value);
                 Instant now = clock.instant();
+                accepted.invalidate(key);
                 (yes ? accepted : refused).put(key, new Known<>(value, now, now.plus(yes ? ACCEPTED : REFUSED)));
             }
         }

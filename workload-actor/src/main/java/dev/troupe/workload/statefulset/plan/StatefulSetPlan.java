@@ -192,7 +192,7 @@ public record StatefulSetPlan(
                 return false;
             }
             if (!each.revision().equals(revisions.current().name())) {
-                return each.trouble() != StatefulPod.Trouble.NONE; // its update was taken back or overtaken
+                return each.trouble() != PodTrouble.NONE; // its update was taken back or overtaken
             }
             if (pods.values().stream().anyMatch(other -> isUpdated(other) && !other.available(set, now))) {
                 return false; // the new template may be the worse one
