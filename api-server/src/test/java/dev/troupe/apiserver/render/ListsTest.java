@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.apiserver.http.Body;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
@@ -19,7 +20,7 @@ class ListsTest {
         List<StoredObject> objects =
                 IntStream.range(0, count).mapToObj(i -> configMap(i, bytesEach)).toList();
         Page page = new Page(12, objects, "next", 7L);
-        Body body = Lists.writeStored("v1", "ConfigMapList", page);
+        Body body = Lists.writeStored("v1", "ConfigMapList", page, EmptyParts.NONE, true);
         assertThat(body).hasSize(chunks);
         byte[] list = body.bytes();
         assertThat(list)

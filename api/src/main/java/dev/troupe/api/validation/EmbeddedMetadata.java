@@ -19,7 +19,7 @@ public final class EmbeddedMetadata {
         if (!namespace.isEmpty()) {
             errors.invalid(Path.METADATA.child("namespace"), namespace, Names.dnsLabel(namespace));
         }
-        MetadataRules.changeable(metadata, errors);
+        MetadataRules.changeable(metadata, false, errors);
         return errors.toList();
     }
 }

@@ -42,10 +42,15 @@ final class MetadataRules {
 
     /** Checks the metadata that may change, also in a write of the status. */
     static void changeable(KindDefinition kind, JsonNode metadata, Errors errors) {
+        changeable(metadata, needsDomains(kind), errors);
+    }
+
+    /** @param needsDomains whether finalizers must have a domain */
+    static void changeable(JsonNode metadata, boolean needsDomains, Errors errors) {
         LabelRules.labels(metadata, "labels", Path.METADATA.child("labels"), errors);
         annotations(metadata, Path.METADATA.child("annotations"), errors);
         owners(metadata, errors);
-        finalizers(metadata, needsDomains(kind), errors);
+        finalizers(metadata, needsDomains, errors);
     }
 
     private static void names(NameRule rule, JsonNode metadata, Errors errors) {
