@@ -113,8 +113,8 @@ class SubresourcesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             pods | labels annotations finalizers
-            deployments.apps | annotations finalizers ownerReferences
-            jobs.batch | labels annotations finalizers ownerReferences
+            deployments.apps | annotations finalizers
+            jobs.batch | labels annotations finalizers
             apiservices.apiregistration.k8s.io | ''
             servicecidrs.networking.k8s.io | ''
             flowschemas.flowcontrol.apiserver.k8s.io | ''
