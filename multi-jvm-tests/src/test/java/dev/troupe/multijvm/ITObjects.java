@@ -78,7 +78,8 @@ class ITObjects {
             assertThat(made.at("/metadata/uid").asText()).matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
             assertThat(api.get(selected).json().at("/items").valueStream().toList())
                     .singleElement()
-                    .isEqualTo(api.get(path(sample, name)).json());
+                    .isEqualTo(
+                            ((ObjectNode) api.get(path(sample, name)).json()).without(List.of("apiVersion", "kind")));
             assertThat(api.post(collection, sample.json(workspace.namespace(), name))
                             .reason())
                     .isEqualTo("AlreadyExists");

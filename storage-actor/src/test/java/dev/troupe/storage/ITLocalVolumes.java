@@ -59,7 +59,10 @@ class ITLocalVolumes {
     void leavesNothing() throws IOException {
         assertThat(mounts.below(folder)).isSubsetOf(List.of(folder.resolve("volumes")));
         mounts.unmount(folder.resolve("volumes"));
-        assertThat(Subprocess.output("losetup", "--list", "--noheadings")).doesNotContain("volume-images");
+        // The kernel frees a device after its last user, which may be a mount namespace that another test has just
+        // copied.
+        await().untilAsserted(() -> assertThat(Subprocess.output("losetup", "--list", "--noheadings"))
+                .doesNotContain(folder.toString()));
     }
 
     private void create(SizeLimit limit, String mode, int mebibytes) {
