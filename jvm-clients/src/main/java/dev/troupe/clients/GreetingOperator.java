@@ -37,7 +37,8 @@ public final class GreetingOperator implements Reconciler<Greeting>, Cleaner<Gre
                 .withNamespace(greeting.getMetadata().getNamespace())
                 .build());
         patch.setStatus(new Greeting.Status(
-                published.getData().get("text"), greeting.getMetadata().getGeneration()));
+                published.getData().getOrDefault("text", ""),
+                greeting.getMetadata().getGeneration()));
         return UpdateControl.patchStatus(patch);
     }
 
