@@ -9,32 +9,42 @@
   <description>A container orchestrator that speaks Kubernetes' API and is built, inside, from actors.</description>
 
   <modules>
-    <module>schema-generator</module>
-    <module>api</module>
-    <module>expression</module>
-    <module>custom-resource</module>
-    <module>protocol</module>
-    <module>pki</module>
-    <module>rbac</module>
-    <module>http-proxy</module>
-    <module>testkit</module>
-    <module>controller</module>
-    <module>service-account</module>
-    <module>api-server</module>
+    <module>tools/schema-generator</module>
+    <module>lib/api</module>
+    <module>lib/host</module>
+    <module>lib/expression</module>
+    <module>lib/custom-resource</module>
+    <module>lib/protocol</module>
+    <module>lib/conversion</module>
+    <module>lib/kubectl</module>
+    <module>lib/http-proxy</module>
+    <module>lib/http-server</module>
+    <module>auth/pki</module>
+    <module>auth/rbac</module>
+    <module>tools/testkit</module>
+    <module>lib/controller</module>
+    <module>auth/service-account</module>
+    <module>auth/authentication</module>
+    <module>auth/authorization</module>
+    <module>auth/certificates</module>
+    <module>lib/kubelet-api</module>
     <module>persistence</module>
     <module>resource-actor</module>
-    <module>workload-actor</module>
+    <module>admission</module>
     <module>node-actor</module>
-    <module>lifecycle</module>
+    <module>api-server</module>
+    <module>workload-actor</module>
     <module>scheduler-actor</module>
     <module>service-lb</module>
     <module>storage-actor</module>
     <module>vxlan-net</module>
-    <module>app</module>
-    <module>chaos</module>
-    <module>jvm-clients</module>
+    <module>cluster</module>
+    <module>server</module>
+    <module>cli</module>
+    <module>tools/consistency-tests</module>
+    <module>tools/jvm-clients</module>
     <module>multi-jvm-tests</module>
-    <module>benchmarks</module>
+    <module>tools/benchmarks</module>
   </modules>
 
   <properties>
@@ -111,22 +121,7 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>protocol</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.troupe</groupId>
-        <artifactId>http-proxy</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.troupe</groupId>
-        <artifactId>pki</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.troupe</groupId>
-        <artifactId>rbac</artifactId>
+        <artifactId>host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -141,24 +136,43 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>service-account</artifactId>
+        <artifactId>protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.nimbusds</groupId>
-        <artifactId>nimbus-jose-jwt</artifactId>
-        <version>10.11.1</version>
+        <groupId>dev.troupe</groupId>
+        <artifactId>conversion</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>dev.cel</groupId>
-        <artifactId>cel</artifactId>
-        <version>0.15.0</version>
+        <groupId>dev.troupe</groupId>
+        <artifactId>kubectl</artifactId>
+        <version>${project.version}</version>
       </dependency>
-      <!-- gRPC asks for the variant for Android, which lacks what CEL uses. -->
       <dependency>
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>33.8.0-jre</version>
+        <groupId>dev.troupe</groupId>
+        <artifactId>http-proxy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>http-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>pki</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>rbac</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
@@ -167,12 +181,27 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>lifecycle</artifactId>
+        <artifactId>service-account</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>testkit</artifactId>
+        <artifactId>authentication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>authorization</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>certificates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>kubelet-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -187,12 +216,22 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>workload-actor</artifactId>
+        <artifactId>admission</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>node-actor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>api-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>workload-actor</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -217,18 +256,39 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>api-server</artifactId>
+        <artifactId>cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>app</artifactId>
+        <artifactId>server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
-        <artifactId>chaos</artifactId>
+        <artifactId>cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>consistency-tests</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>10.11.1</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.cel</groupId>
+        <artifactId>cel</artifactId>
+        <version>0.15.0</version>
+      </dependency>
+      <!-- gRPC asks for the variant for Android, which lacks what CEL uses. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>33.8.0-jre</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>

@@ -13,96 +13,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>custom-resource</artifactId>
+      <artifactId>admission</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>controller</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>pki</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>rbac</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>service-account</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>http-proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-    </dependency>
-    <!-- Faster TLS and sockets on Linux; the JDK's serve where these cannot be loaded. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-x86_64</classifier>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>nimbus-jose-jwt</artifactId>
-    </dependency>
-    <!-- The expressions in AuthenticationConfiguration files. -->
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>expression</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <artifactId>kubelet-api</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>resource-actor</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -125,6 +44,16 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>kubectl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>node-actor</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

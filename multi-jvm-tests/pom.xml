@@ -13,11 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>app</artifactId>
+      <artifactId>cli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>chaos</artifactId>
+      <artifactId>consistency-tests</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

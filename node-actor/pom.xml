@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>kubelet-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>resource-actor</artifactId>
     </dependency>
     <dependency>
@@ -46,11 +50,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>pki</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -2,7 +2,7 @@
 # The launcher's functions for checkouts: they find a JDK, install missing host packages, build Troupe and run the
 # commands for developers. `troupe` reads this file.
 jdk_wanted=25
-target=${root:?}/app/target
+target=${root:?}/cli/target
 java=() # set by the launcher's prepare
 
 # Each build copies the program to a new folder, and this link points to the newest one. So a build never changes the
@@ -123,7 +123,7 @@ is_built() {
 
 # build [MODULE]: builds the program, and a further module.
 build() {
-  local module=${1:-app}
+  local module=${1:-cli}
   is_built "$module" || one_at_a_time compile "$module"
 }
 
@@ -142,7 +142,7 @@ compile() {
   command -v mvn >/dev/null || die "Troupe is not built yet, and Maven is not installed."
   say "building (once; takes two to three minutes on a new machine)"
   rm -rf "${target:?}/lib"
-  maven -q package -Dmaven.test.skip=true -pl "app,$module" -am >"$log" 2>&1 || {
+  maven -q package -Dmaven.test.skip=true -pl "cli,$module" -am >"$log" 2>&1 || {
     grep -E 'ERROR' "$log" | head -n 30 >&2
     die "the build failed; see $log"
   }
@@ -155,9 +155,9 @@ publish() {
   local module next old
   next=$(mktemp -d "$target/program-XXXXXX")
   chmod 755 "$next"
-  cp -Rp "$target"/app-*.jar "$target/lib" "$next/"
-  for module in chaos benchmarks; do
-    [ ! -d "$root/$module/target/classes" ] || cp -Rp "$root/$module/target/classes" "$next/$module"
+  cp -Rp "$target"/cli-*.jar "$target/lib" "$next/"
+  for module in consistency-tests benchmarks; do
+    [ ! -d "$root/tools/$module/target/classes" ] || cp -Rp "$root/tools/$module/target/classes" "$next/$module"
   done
   ln -sfn "$(basename "$next")" "$target/next"
   mv -T "$target/next" "$target/program"
@@ -178,7 +178,7 @@ make_cache() {
   [ ! -f "$program/trained" ] || return 0
   ensure_user
   say "preparing the JVM's cache (once after a build; takes about a minute)"
-  prepare dev.troupe.app.Main
+  prepare dev.troupe.cli.Main
   if "${java[@]}" train; then
     touch "$program/trained"
   else
@@ -246,13 +246,13 @@ run_benchmark() {
   [ "${1:-}" != crowd ] || require 'curl curl curl'
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
 dnsmasq dnsmasq-base dnsmasq'
-  build benchmarks
+  build tools/benchmarks
   train
   exec_benchmark "$@"
 }
 
 exec_benchmark() {
-  prepare dev.troupe.benchmarks.Main ":$program/chaos:$program/benchmarks"
+  prepare dev.troupe.benchmarks.Main ":$program/consistency-tests:$program/benchmarks"
   exec "${java[@]}" "$@"
 }
 
@@ -282,7 +282,7 @@ USAGE
       }
       ;;
   esac
-  compgen -G "$program/app-*.jar" >/dev/null || {
+  compgen -G "$program/cli-*.jar" >/dev/null || {
     cat "$root/docs/commands.md"
     exit
   }

@@ -20,8 +20,8 @@ make_program() {
   local system
   mkdir -p "$program/lib"
   cp -p "$root/troupe" "$root/LICENSE" "$program/"
-  cp -p "$root"/app/target/app-*.jar "$program/"
-  cp -p "$root"/app/target/lib/*.jar "$program/lib/"
+  cp -p "$root"/cli/target/cli-*.jar "$program/"
+  cp -p "$root"/cli/target/lib/*.jar "$program/lib/"
   for system in osx windows "${foreign[@]}"; do
     rm -f "$program"/lib/*-"$system"*.jar
   done
@@ -41,7 +41,7 @@ make_program() {
   rm -f "$program/train.log"
 }
 
-commands="dev.troupe.app.Main\$Complete"
+commands="dev.troupe.cli.Main\$Complete"
 
 # Creates man pages from the commands' help texts, with picocli's generator.
 make_manual() {
@@ -49,7 +49,7 @@ make_manual() {
   jar=$(cd "$program/lib" && echo picocli-*.jar)
   (cd "$root" && mvn -q -B -N dependency:copy -DoutputDirectory="$work" \
     -Dartifact="info.picocli:picocli-codegen:$(basename "${jar#picocli-}" .jar)")
-  "$JAVA_HOME/bin/java" -cp "$(echo "$program"/app-*.jar):$work/${jar/picocli/picocli-codegen}" \
+  "$JAVA_HOME/bin/java" -cp "$(echo "$program"/cli-*.jar):$work/${jar/picocli/picocli-codegen}" \
     picocli.codegen.docgen.manpage.ManPageGenerator -d "$work/manual" "$commands" >/dev/null
   cat "$here/files.adoc" >>"$work/manual/troupe.adoc"
   rm "$work/manual/troupe-help.adoc"
@@ -60,7 +60,7 @@ make_manual() {
 
 make_completion() {
   mkdir -p "$1"
-  (cd "$1" && "$program/runtime/bin/java" -cp "$(echo "$program"/app-*.jar)" picocli.AutoComplete --force --name troupe \
+  (cd "$1" && "$program/runtime/bin/java" -cp "$(echo "$program"/cli-*.jar)" picocli.AutoComplete --force --name troupe \
     --completionScript troupe "$commands")
   sed -i 1d "$1/troupe" # the shebang line, because bash reads this file and does not execute it
 }
@@ -114,8 +114,8 @@ make_rpm() {
     --define "version $version" --define "tree $tree" "$here/troupe.spec"
 }
 
-jar=$(basename "$(echo "$root"/app/target/app-*.jar)" .jar)
-version=${jar#app-}
+jar=$(basename "$(echo "$root"/cli/target/cli-*.jar)" .jar)
+version=${jar#cli-}
 maintainer=${TROUPE_MAINTAINER:-Troupe maintainers <troupe@example.org>}
 case "$(uname -m)" in
   x86_64) architecture=amd64 foreign=(linux-aarch linux-arm) ;;

@@ -11,30 +11,32 @@ import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.gateway.NodeGateway;
-import dev.troupe.apiserver.health.HealthMetrics;
 import dev.troupe.apiserver.history.HistoryHandler;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.EventLoop;
-import dev.troupe.apiserver.http.Query;
-import dev.troupe.apiserver.http.RequestBody;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.http.UpgradablePosts;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
-import dev.troupe.apiserver.monitoring.MetricsAnswer;
 import dev.troupe.apiserver.monitoring.RequestMetrics;
 import dev.troupe.apiserver.monitoring.RequestTraces;
 import dev.troupe.apiserver.page.WebPage;
-import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.request.RequestTimeout;
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.apiserver.resource.ServedResource;
-import dev.troupe.apiserver.security.Authenticator;
-import dev.troupe.apiserver.security.Authorizer;
-import dev.troupe.apiserver.security.Impersonation;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.apiserver.verb.Verb;
 import dev.troupe.apiserver.verb.VerbTable;
+import dev.troupe.authentication.Authenticator;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.authorization.HistoryPaths;
+import dev.troupe.authorization.Impersonation;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.EventLoop;
+import dev.troupe.httpserver.HealthMetrics;
+import dev.troupe.httpserver.MetricsAnswer;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestBody;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.httpserver.UpgradablePosts;
+import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Vertx;
@@ -240,7 +242,7 @@ final class ApiHandler {
                 return;
             }
             ApiRequest request = apiRequest(exchange, info, resource, caller, body);
-            exchange.audit().body(body, request.headers().contentType(), resource);
+            exchange.audit().body(body, request.headers().contentType(), resource.kind(), resource.schema());
             if (body.length > LARGE_BODY_BYTES || resource.conversion().isSlow()) {
                 workers.execute(() -> serveSafely(verb, request, exchange));
             } else {
@@ -258,7 +260,7 @@ final class ApiHandler {
     }
 
     private void serveOther(RequestInfo info, RequestContext exchange, UserInfo caller) {
-        if (JoinEndpoint.isJoin(info)) {
+        if (info.isPostTo(JoinRequest.PATH)) {
             joins.serve(exchange, caller);
             return;
         }
@@ -266,7 +268,7 @@ final class ApiHandler {
             gateway.serve(info, exchange, caller);
             return;
         }
-        if (HistoryHandler.covers(info.path())) {
+        if (HistoryPaths.covers(info.path())) {
             history.serve(info, exchange, caller);
             return;
         }

@@ -1,18 +1,18 @@
 package dev.troupe.apiserver;
 
-import dev.troupe.apiserver.admission.AuditAnnotations;
+import dev.troupe.admission.AuditAnnotations;
 import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
-import dev.troupe.apiserver.http.Http2Flushes;
-import dev.troupe.apiserver.http.UpgradablePosts;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.limit.RequestLimits;
-import dev.troupe.apiserver.security.ClientCertificates;
-import dev.troupe.apiserver.security.Tls;
-import dev.troupe.apiserver.stream.WebSockets;
+import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.authentication.Tls;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.httpproxy.Http2WritabilityWatchdog;
+import dev.troupe.httpserver.Http2Flushes;
+import dev.troupe.httpserver.UpgradablePosts;
+import dev.troupe.kubeletapi.stream.WebSockets;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import io.vertx.core.AbstractVerticle;

@@ -1,10 +1,10 @@
 package dev.troupe.apiserver;
 
+import dev.troupe.admission.dynamic.HookTable;
 import dev.troupe.api.Kinds;
-import dev.troupe.apiserver.admission.dynamic.HookTable;
 import dev.troupe.apiserver.health.HealthChecks;
-import dev.troupe.apiserver.node.NodeTrust;
-import dev.troupe.apiserver.security.Tokens;
+import dev.troupe.authentication.Tokens;
+import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;

@@ -1,7 +1,7 @@
 package dev.troupe.apiserver;
 
 import com.typesafe.config.Config;
-import dev.troupe.apiserver.admission.AdmissionSettings;
+import dev.troupe.admission.AdmissionSettings;
 import dev.troupe.apiserver.audit.AuditSettings;
 import dev.troupe.apiserver.limit.LimitSettings;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.troupe.apiserver;
 
+import dev.troupe.admission.AdmissionChain;
+import dev.troupe.admission.AuditAnnotations;
+import dev.troupe.admission.NodeRestriction;
+import dev.troupe.admission.dynamic.ConnectAdmission;
+import dev.troupe.admission.dynamic.TimeLimit;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.openapi.OpenApiDocuments;
-import dev.troupe.apiserver.admission.AdmissionChain;
-import dev.troupe.apiserver.admission.AuditAnnotations;
-import dev.troupe.apiserver.admission.NodeRestriction;
-import dev.troupe.apiserver.admission.dynamic.ConnectAdmission;
-import dev.troupe.apiserver.admission.dynamic.TimeLimit;
 import dev.troupe.apiserver.aggregation.Aggregator;
 import dev.troupe.apiserver.aggregation.ApiServiceChecks;
 import dev.troupe.apiserver.aggregation.RemoteGroups;
@@ -21,33 +21,28 @@ import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.history.HistoryHandler;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
-import dev.troupe.apiserver.metrics.MetricsVerb;
 import dev.troupe.apiserver.node.NodeClients;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.proxy.ProxyVerb;
 import dev.troupe.apiserver.render.Renderers;
-import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.resource.ResourceRegistry;
+import dev.troupe.apiserver.resourcemetrics.MetricsVerb;
 import dev.troupe.apiserver.review.Review;
 import dev.troupe.apiserver.review.ReviewVerb;
 import dev.troupe.apiserver.review.Reviews;
-import dev.troupe.apiserver.security.Authenticator;
-import dev.troupe.apiserver.security.Authorizer;
-import dev.troupe.apiserver.security.ClientCertificates;
-import dev.troupe.apiserver.security.RevokedCertificates;
-import dev.troupe.apiserver.stream.LogVerb;
-import dev.troupe.apiserver.stream.PodStreams;
-import dev.troupe.apiserver.stream.StreamVerb;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.apiserver.verb.BindingVerb;
+import dev.troupe.apiserver.verb.ConnectVerb;
 import dev.troupe.apiserver.verb.CreateVerb;
 import dev.troupe.apiserver.verb.DeleteCollectionVerb;
 import dev.troupe.apiserver.verb.DeleteVerb;
 import dev.troupe.apiserver.verb.GetVerb;
 import dev.troupe.apiserver.verb.ListVerb;
+import dev.troupe.apiserver.verb.LogVerb;
 import dev.troupe.apiserver.verb.OldRevisions;
 import dev.troupe.apiserver.verb.PatchVerb;
 import dev.troupe.apiserver.verb.ScaleVerb;
+import dev.troupe.apiserver.verb.StreamVerb;
 import dev.troupe.apiserver.verb.TokenVerb;
 import dev.troupe.apiserver.verb.UpdateVerb;
 import dev.troupe.apiserver.verb.Verb;
@@ -55,8 +50,14 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
+import dev.troupe.authentication.Authenticator;
+import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.authentication.RevokedCertificates;
+import dev.troupe.authorization.Authorizer;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.httpproxy.ReverseProxy;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.metrics.ResourceMetrics;
@@ -183,18 +184,20 @@ final class Wiring {
 
     private void addStreams(Vertx vertx, NodeClients clients, ConnectAdmission admission) {
         PodStreams streams = new PodStreams(clients.pods(ports.nodes(), ports.feed()), clients.dialer());
-        Verb exec = admission.before(StreamVerb.exec(streams, authorizer));
-        Verb attach = admission.before(StreamVerb.attach(streams, authorizer));
-        Verb portForward = admission.before(StreamVerb.portForward(streams, authorizer));
+        Verb exec = new ConnectVerb(admission, StreamVerb.exec(streams, authorizer));
+        Verb attach = new ConnectVerb(admission, StreamVerb.attach(streams, authorizer));
+        Verb portForward = new ConnectVerb(admission, StreamVerb.portForward(streams, authorizer));
         for (String verb : List.of("get", "create")) {
             verbs.put("exec", verb, exec).put("attach", verb, attach).put("portforward", verb, portForward);
         }
         verbs.put("log", "get", new LogVerb(streams, ports.clock()));
-        Verb proxy = admission.before(new ProxyVerb(
-                new ProxyTargets(ports.feed()),
-                authorizer,
-                new ReverseProxy(vertx, ProxyVerb.PATIENCE),
-                clients.relay(ProxyVerb.PATIENCE)));
+        Verb proxy = new ConnectVerb(
+                admission,
+                new ProxyVerb(
+                        new ProxyTargets(ports.feed()),
+                        authorizer,
+                        new ReverseProxy(vertx, ProxyVerb.PATIENCE),
+                        clients.relay(ProxyVerb.PATIENCE)));
         for (String verb : List.of("get", "create", "update", "patch", "delete")) {
             verbs.put(RequestInfo.PROXY, verb, proxy);
         }

@@ -15,6 +15,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.aggregation.FrontProxy;
 import dev.troupe.apiserver.audit.AuditSettings;
+import dev.troupe.apiserver.node.Upgrades;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pem;

@@ -3,7 +3,7 @@ package dev.troupe.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.apiserver.admission.AdmissionSettings;
+import dev.troupe.admission.AdmissionSettings;
 import dev.troupe.apiserver.audit.AuditSettings;
 import dev.troupe.apiserver.limit.LimitSettings;
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kinds those of the cluster at present
  */
-record EntityRules(InstantSource clock, Kinds kinds) implements InMemoryCluster.Rules {
+public record EntityRules(InstantSource clock, Kinds kinds) implements InMemoryCluster.Rules {
     @Override
     public WriteResponse decide(WriteRequest request, @Nullable StoredObject before) {
         KindDefinition kind = kinds.get(request.key().resource());

@@ -23,12 +23,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** A history that the test defines. */
-final class FakeHistory implements ClusterHistory {
-    final List<StoredObject> objects = new ArrayList<>();
+public final class FakeHistory implements ClusterHistory {
+    public final List<StoredObject> objects = new ArrayList<>();
     /** The objects at some revisions; at the others there are {@link #objects}. */
-    final Map<Long, List<StoredObject>> states = new ConcurrentHashMap<>();
+    public final Map<Long, List<StoredObject>> states = new ConcurrentHashMap<>();
 
-    final List<JournalEntry> entries = new ArrayList<>();
+    public final List<JournalEntry> entries = new ArrayList<>();
     final List<RevisionRange> asked = new ArrayList<>();
     final List<VerificationError> differences = new ArrayList<>();
     volatile boolean brokenBackup;

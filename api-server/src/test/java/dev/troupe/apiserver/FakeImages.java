@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Accepts every archive, except those that start with an x. */
-final class FakeImages implements ImageStore {
-    final AtomicLong bytes = new AtomicLong();
+public final class FakeImages implements ImageStore {
+    public final AtomicLong bytes = new AtomicLong();
 
     @Override
     public Path inbox() {

@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Renews every lease, and records the nodes. */
-final class FakeLeases implements NodeLeaseService {
-    static final Duration LASTING = Duration.ofMillis(4500);
+public final class FakeLeases implements NodeLeaseService {
+    public static final Duration LASTING = Duration.ofMillis(4500);
 
-    final List<String> renewed = new CopyOnWriteArrayList<>();
-    final List<String> left = new CopyOnWriteArrayList<>();
-    final Map<String, Instant> renewals = new ConcurrentHashMap<>();
+    public final List<String> renewed = new CopyOnWriteArrayList<>();
+    public final List<String> left = new CopyOnWriteArrayList<>();
+    public final Map<String, Instant> renewals = new ConcurrentHashMap<>();
 
     @Override
     public CompletionStage<Duration> renew(String node) {

@@ -11,14 +11,14 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** A node whose streams and logs the test provides. */
-final class FakeNodes implements NodeAccess {
-    volatile @Nullable URI stream;
-    volatile Flow.@Nullable Publisher<ByteBuffer> log;
+public final class FakeNodes implements NodeAccess {
+    public volatile @Nullable URI stream;
+    public volatile Flow.@Nullable Publisher<ByteBuffer> log;
     /** If set, returned instead of streams and logs. */
-    volatile @Nullable ApiException refusal;
+    public volatile @Nullable ApiException refusal;
 
-    volatile @Nullable StreamRequest lastStream;
-    volatile @Nullable LogRequest lastLog;
+    public volatile @Nullable StreamRequest lastStream;
+    public volatile @Nullable LogRequest lastLog;
 
     volatile @Nullable NodeUsage usage;
 

@@ -13,19 +13,19 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** A streaming server that accepts SPDY, refuses everything else, and optionally echoes. */
-final class FakeRuntime implements AutoCloseable {
+public final class FakeRuntime implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
-    volatile boolean disconnected;
+    public final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
+    public volatile boolean disconnected;
     /** Its last output, if it does not echo. */
-    volatile byte[] last = new byte[0];
+    public volatile byte[] last = new byte[0];
 
     private final boolean echoes;
 
     /**
      * @param echoes whether it sends received data back; if not, it closes the connection after the upgrade
      */
-    FakeRuntime(boolean echoes) throws IOException {
+    public FakeRuntime(boolean echoes) throws IOException {
         this.echoes = echoes;
         Thread.ofVirtual().start(this::accept);
     }
@@ -67,7 +67,7 @@ final class FakeRuntime implements AutoCloseable {
         }
     }
 
-    URI uri(String path) {
+    public URI uri(String path) {
         return URI.create("http://127.0.0.1:" + listener.getLocalPort() + path);
     }
 
@@ -77,7 +77,7 @@ final class FakeRuntime implements AutoCloseable {
     }
 
     /** Reads up to the empty line after the headers. */
-    static String head(InputStream in) throws IOException {
+    public static String head(InputStream in) throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.US_ASCII).endsWith("\r\n\r\n")) {
             int next = in.read();

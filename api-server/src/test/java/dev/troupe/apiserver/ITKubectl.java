@@ -2,6 +2,7 @@ package dev.troupe.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.apiserver.node.SpdyRuntime;
 import dev.troupe.testkit.Builders;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

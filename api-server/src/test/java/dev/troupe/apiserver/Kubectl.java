@@ -1,6 +1,6 @@
 package dev.troupe.apiserver;
 
-import dev.troupe.apiserver.client.KubectlProgram;
+import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

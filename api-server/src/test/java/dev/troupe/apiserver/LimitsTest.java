@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.limit.LimitSettings;
+import dev.troupe.apiserver.node.SpdyRuntime;
+import dev.troupe.apiserver.node.Upgrades;
 import dev.troupe.testkit.Builders;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.api.Json;
+import dev.troupe.apiserver.node.Upgrades;
 import dev.troupe.testkit.Builders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * {@code pods/proxy} and {@code services/proxy}: the backend of a request, and the data that the backend and the client
  * receive.
  */
-final class ProxyTest {
+public final class ProxyTest {
     private static final String PODS = "/api/v1/namespaces/default/pods/";
     private static final String SERVICES = "/api/v1/namespaces/default/services/";
 
@@ -43,7 +44,7 @@ final class ProxyTest {
     private int port;
 
     /** An address of the host's first interface: others may disappear. A pod's address is never a loopback address. */
-    static String address() {
+    public static String address() {
         try {
             return NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))

@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.util.List;
 
 /** Error responses of a node, and how to read them from a socket. */
-final class Refusals {
-    static final List<ApiException> SOME = List.of(
+public final class Refusals {
+    public static final List<ApiException> SOME = List.of(
             ApiException.notFound(new ResourceKey("pods", "default", "far")),
             ApiException.badRequest("previous terminated container \"c\" in pod \"far\" not found"),
             ApiException.badRequest("container c is not valid for pod far"),
@@ -19,7 +19,7 @@ final class Refusals {
     private Refusals() {}
 
     /** The body with the length in the headers. */
-    static byte[] body(String head, InputStream in) throws IOException {
+    public static byte[] body(String head, InputStream in) throws IOException {
         return in.readNBytes(Integer.parseInt(head.lines()
                 .filter(line -> line.regionMatches(true, 0, "content-length:", 0, 15))
                 .map(line -> line.substring(15).trim())

@@ -3,22 +3,22 @@ package dev.troupe.apiserver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.admission.AdmissionChain;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
-import dev.troupe.apiserver.admission.AdmissionChain;
 import dev.troupe.apiserver.health.HealthChecks;
-import dev.troupe.apiserver.node.NodeAccessSettings;
-import dev.troupe.apiserver.node.NodeTrust;
-import dev.troupe.apiserver.security.AccountTokens;
-import dev.troupe.apiserver.security.Authorizer;
-import dev.troupe.apiserver.security.BootstrapTokens;
-import dev.troupe.apiserver.security.Tokens;
+import dev.troupe.authentication.AccountTokens;
+import dev.troupe.authentication.BootstrapTokens;
+import dev.troupe.authentication.Tokens;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.kubeletapi.NodeAccessSettings;
+import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
-import dev.troupe.protocol.file.FileTrees;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
@@ -57,50 +57,50 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.jspecify.annotations.Nullable;
 
 /** A running API server on an in-memory cluster, and clients for it. */
-final class ServerFixture implements AutoCloseable {
-    static final String MASTER_TOKEN = "master";
-    static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
-    static final String BOB_TOKEN = "bob";
+public final class ServerFixture implements AutoCloseable {
+    public static final String MASTER_TOKEN = "master";
+    public static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
+    public static final String BOB_TOKEN = "bob";
     /** The node of this API server. */
-    static final String NODE = "here";
+    public static final String NODE = "here";
 
     /** How long other nodes may take to accept a connection: a cold JVM on a busy machine needs seconds. */
-    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    final InMemoryCluster cluster;
-    final FakeNodes nodes = new FakeNodes();
-    final FakeHistory history = new FakeHistory();
-    final FakeLeases leases = new FakeLeases();
-    volatile NodeJoinService admission = NodeJoinService.closed("nobody may join this test");
+    public final InMemoryCluster cluster;
+    public final FakeNodes nodes = new FakeNodes();
+    public final FakeHistory history = new FakeHistory();
+    public final FakeLeases leases = new FakeLeases();
+    public volatile NodeJoinService admission = NodeJoinService.closed("nobody may join this test");
     final Map<String, Optional<String>> health = new ConcurrentHashMap<>();
-    final Pki pki;
-    final ApiServer server;
-    final HttpClient http;
+    public final Pki pki;
+    public final ApiServer server;
+    public final HttpClient http;
     private final Path directory;
     private final Duration connectTimeout;
     private @Nullable ActorTestKit controllers;
 
-    ServerFixture() throws Exception {
+    public ServerFixture() throws Exception {
         this(InstantSource.system(), settings -> settings);
     }
 
-    ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change) throws Exception {
+    public ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change) throws Exception {
         this(clock, change, Kinds.builtIn());
     }
 
-    ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change, Kinds kinds) throws Exception {
+    public ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change, Kinds kinds) throws Exception {
         this(clock, change, kinds, Tokens.of(Map.of()));
     }
 
     /** @param others further users */
-    ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change, Kinds kinds, Tokens others)
+    public ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change, Kinds kinds, Tokens others)
             throws Exception {
         this(clock, change, kinds, others, new InMemoryCluster(clock));
     }
 
-    ServerFixture(
+    public ServerFixture(
             InstantSource clock,
             UnaryOperator<ApiServerSettings> change,
             Kinds kinds,
@@ -111,7 +111,7 @@ final class ServerFixture implements AutoCloseable {
     }
 
     /** A server that soon gives up on other nodes, for tests of those that never answer. */
-    static ServerFixture impatient() throws Exception {
+    public static ServerFixture impatient() throws Exception {
         InstantSource clock = InstantSource.system();
         return new ServerFixture(
                 clock,
@@ -212,7 +212,7 @@ final class ServerFixture implements AutoCloseable {
     }
 
     /** A control node of the CA's cluster with this address. */
-    NodeTrust link(Pki cluster, String name, String address) throws IOException {
+    public NodeTrust link(Pki cluster, String name, String address) throws IOException {
         Identity identity = NodeIdentity.open(
                 Files.createDirectory(directory.resolve(name)),
                 cluster.authority(),
@@ -227,7 +227,7 @@ final class ServerFixture implements AutoCloseable {
                 new NodeAccessSettings(0, connectTimeout, true));
     }
 
-    static ObjectNode namespace(String name) {
+    public static ObjectNode namespace(String name) {
         var tree = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
         tree.putObject("metadata").put("name", name);
         tree.putObject("spec").putArray("finalizers").add("kubernetes");
@@ -236,7 +236,7 @@ final class ServerFixture implements AutoCloseable {
     }
 
     /** A client that trusts the CA and uses the certificate {@code identity}, if any. */
-    HttpClient client(@Nullable Identity identity) throws GeneralSecurityException, IOException {
+    public HttpClient client(@Nullable Identity identity) throws GeneralSecurityException, IOException {
         return HttpClient.newBuilder()
                 .sslContext(tls(identity))
                 .version(HttpClient.Version.HTTP_1_1)
@@ -245,11 +245,11 @@ final class ServerFixture implements AutoCloseable {
     }
 
     /** TLS that trusts the CA and has no client certificate. */
-    SSLContext tls() throws GeneralSecurityException, IOException {
+    public SSLContext tls() throws GeneralSecurityException, IOException {
         return tls(null);
     }
 
-    SSLContext tls(@Nullable Identity identity) throws GeneralSecurityException, IOException {
+    public SSLContext tls(@Nullable Identity identity) throws GeneralSecurityException, IOException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("ca", pki.authority().self().certificate());
@@ -260,39 +260,40 @@ final class ServerFixture implements AutoCloseable {
         return tls;
     }
 
-    URI uri(String path) {
+    public URI uri(String path) {
         return URI.create("https://127.0.0.1:" + server.port() + path);
     }
 
-    HttpRequest.Builder request(String path) {
+    public HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(uri(path)).timeout(TIMEOUT);
     }
 
-    HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    public HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return http.send(request.build(), BodyHandlers.ofString());
     }
 
-    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+    public HttpResponse<String> get(String path) throws IOException, InterruptedException {
         return send(request(path));
     }
 
-    JsonNode json(String path) throws IOException, InterruptedException {
+    public JsonNode json(String path) throws IOException, InterruptedException {
         return Json.read(get(path).body());
     }
 
-    HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
+    public HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
         return send(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }
 
-    HttpResponse<String> put(String path, String body) throws IOException, InterruptedException {
+    public HttpResponse<String> put(String path, String body) throws IOException, InterruptedException {
         return send(request(path).header("Content-Type", "application/json").PUT(BodyPublishers.ofString(body)));
     }
 
-    HttpResponse<String> patch(String path, String contentType, String body) throws IOException, InterruptedException {
+    public HttpResponse<String> patch(String path, String contentType, String body)
+            throws IOException, InterruptedException {
         return send(request(path).header("Content-Type", contentType).method("PATCH", BodyPublishers.ofString(body)));
     }
 
-    HttpResponse<String> delete(String path) throws IOException, InterruptedException {
+    public HttpResponse<String> delete(String path) throws IOException, InterruptedException {
         return send(request(path).DELETE());
     }
 

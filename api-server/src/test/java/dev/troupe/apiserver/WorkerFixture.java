@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A client with the certificate of a worker node. */
-final class WorkerFixture implements AutoCloseable {
+public final class WorkerFixture implements AutoCloseable {
     private final ServerFixture server;
     private final String node;
     private final HttpClient http;
 
-    WorkerFixture(ServerFixture server, Path directory, String node) throws Exception {
+    public WorkerFixture(ServerFixture server, Path directory, String node) throws Exception {
         this.server = server;
         this.node = node;
         this.http = server.client(NodeIdentity.open(
@@ -38,15 +38,15 @@ final class WorkerFixture implements AutoCloseable {
                 Instant.now()));
     }
 
-    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+    public HttpResponse<String> get(String path) throws IOException, InterruptedException {
         return send("GET", path, "application/json", "");
     }
 
-    HttpResponse<String> merge(String path, String patch) throws IOException, InterruptedException {
+    public HttpResponse<String> merge(String path, String patch) throws IOException, InterruptedException {
         return send("PATCH", path, "application/merge-patch+json", patch);
     }
 
-    HttpResponse<String> send(String method, String path, String type, String body)
+    public HttpResponse<String> send(String method, String path, String type, String body)
             throws IOException, InterruptedException {
         return http.send(
                 server.request(path)
@@ -57,7 +57,7 @@ final class WorkerFixture implements AutoCloseable {
     }
 
     /** Opens the node's own feed. */
-    Feed listen() throws IOException, InterruptedException {
+    public Feed listen() throws IOException, InterruptedException {
         HttpResponse<InputStream> response =
                 http.send(server.request("/troupe/nodes/" + node + "/feed").build(), BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
@@ -67,13 +67,13 @@ final class WorkerFixture implements AutoCloseable {
     }
 
     /** Lines of a feed, as {@code TYPE resource/name}. */
-    record Feed(BufferedReader lines) implements AutoCloseable {
-        JsonNode next() throws IOException {
+    public record Feed(BufferedReader lines) implements AutoCloseable {
+        public JsonNode next() throws IOException {
             return Json.read(String.valueOf(lines.readLine()));
         }
 
         /** The next line that matches; skips the others. */
-        JsonNode until(Predicate<String> wanted) throws IOException {
+        public JsonNode until(Predicate<String> wanted) throws IOException {
             JsonNode line = next();
             while (!wanted.test(text(line))) {
                 line = next();
@@ -81,7 +81,7 @@ final class WorkerFixture implements AutoCloseable {
             return line;
         }
 
-        static String text(JsonNode line) {
+        public static String text(JsonNode line) {
             String type = line.path("type").asText();
             return line.has("object")
                     ? type
@@ -99,7 +99,7 @@ final class WorkerFixture implements AutoCloseable {
     }
 
     /** A pod on a node that takes its environment from a Secret and a volume from a ConfigMap. */
-    static ObjectNode pod(String name, String node, String secret, String configMap) {
+    public static ObjectNode pod(String name, String node, String secret, String configMap) {
         ObjectNode pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
         pod.putObject("metadata").put("namespace", "default").put("name", name);
         ObjectNode spec = pod.putObject("spec").put("nodeName", node).put("serviceAccountName", "default");
@@ -119,7 +119,7 @@ final class WorkerFixture implements AutoCloseable {
         return pod;
     }
 
-    static ObjectNode object(String kind, String namespace, String name) {
+    public static ObjectNode object(String kind, String namespace, String name) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", kind);
         ObjectNode metadata = object.putObject("metadata").put("name", name);
         if (!namespace.isEmpty()) {
@@ -129,7 +129,7 @@ final class WorkerFixture implements AutoCloseable {
     }
 
     /** A volume that is bound to a claim of the same name. */
-    static ObjectNode volume(String name) {
+    public static ObjectNode volume(String name) {
         ObjectNode volume = object("PersistentVolume", "", name);
         volume.putObject("spec")
                 .putObject("claimRef")
@@ -138,14 +138,14 @@ final class WorkerFixture implements AutoCloseable {
         return volume;
     }
 
-    static ObjectNode ingressClass(String name, String controller) {
+    public static ObjectNode ingressClass(String name, String controller) {
         ObjectNode object = object("IngressClass", "", name).put("apiVersion", "networking.k8s.io/v1");
         object.putObject("spec").put("controller", controller);
         return object;
     }
 
     /** An Ingress whose certificate is in that Secret. */
-    static ObjectNode ingress(String name, String className, String secret) {
+    public static ObjectNode ingress(String name, String className, String secret) {
         ObjectNode object = object("Ingress", "default", name).put("apiVersion", "networking.k8s.io/v1");
         ObjectNode spec = object.putObject("spec").put("ingressClassName", className);
         spec.putArray("tls").addObject().put("secretName", secret);
@@ -158,7 +158,7 @@ final class WorkerFixture implements AutoCloseable {
     }
 
     /** What a CSI driver needs for a claim's volume on a node. */
-    static void createDriven(InMemoryCluster cluster, String claim, String node) {
+    public static void createDriven(InMemoryCluster cluster, String claim, String node) {
         cluster.create(WorkerFixture.object("Secret", "default", claim + "-disk-key"));
         cluster.edit(
                 new ResourceKey("persistentvolumeclaims", "default", claim),

@@ -2,8 +2,8 @@ package dev.troupe.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.OwnCluster;
-import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

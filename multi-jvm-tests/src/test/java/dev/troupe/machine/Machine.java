@@ -2,9 +2,9 @@ package dev.troupe.machine;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.apiserver.client.KubectlProgram;
-import dev.troupe.protocol.process.ProcessExit;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.kubectl.KubectlProgram;
 import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -28,7 +28,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** The API over plain HTTP, with the client certificate of a kubeconfig: for requests that kubectl would not send. */
-final class Api {
+public final class Api {
     /** Longer than any request except watches may take. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -49,28 +49,28 @@ final class Api {
      *
      * @param retryAfterSeconds the requested delay before a retry; 0 for none
      */
-    record Answer(int code, String body, int retryAfterSeconds) {
-        JsonNode json() {
+    public record Answer(int code, String body, int retryAfterSeconds) {
+        public JsonNode json() {
             return Json.read(body);
         }
 
         /** The message of a Status. */
-        String message() {
+        public String message() {
             return json().path("message").asText();
         }
 
         /** The reason of a Status. */
-        String reason() {
+        public String reason() {
             return json().path("reason").asText();
         }
     }
 
-    static Api of(Path kubeconfig) {
+    public static Api of(Path kubeconfig) {
         return of(kubeconfig, TIMEOUT);
     }
 
     /** @param timeout after which a request counts as failed */
-    static Api of(Path kubeconfig, Duration timeout) {
+    public static Api of(Path kubeconfig, Duration timeout) {
         try {
             String text = Files.readString(kubeconfig);
             SSLContext tls = SSLContext.getInstance("TLS");
@@ -86,32 +86,32 @@ final class Api {
     }
 
     /** The same client for another server, with its own connections. */
-    Api at(String address) {
+    public Api at(String address) {
         return new Api(client, server.replaceFirst("//[^:/]+", "//" + address), timeout);
     }
 
-    Answer get(String path) {
+    public Answer get(String path) {
         return send("GET", path, "application/json", "");
     }
 
-    Answer post(String path, String json) {
+    public Answer post(String path, String json) {
         return send("POST", path, "application/json", json);
     }
 
-    Answer put(String path, String json) {
+    public Answer put(String path, String json) {
         return send("PUT", path, "application/json", json);
     }
 
-    Answer delete(String path) {
+    public Answer delete(String path) {
         return send("DELETE", path, "application/json", "");
     }
 
     /** @param type what kind of patch it is: merge-patch, json-patch, strategic-merge-patch or apply-patch */
-    Answer patch(String type, String path, String patch) {
+    public Answer patch(String type, String path, String patch) {
         return send("PATCH", path, "application/" + type + (type.equals("apply-patch") ? "+yaml" : "+json"), patch);
     }
 
-    Answer send(String method, String path, String contentType, String body) {
+    public Answer send(String method, String path, String contentType, String body) {
         return send(method, path, contentType, body.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -130,7 +130,7 @@ final class Api {
         }
     }
 
-    Answer send(String method, String path, String contentType, byte[] body) {
+    public Answer send(String method, String path, String contentType, byte[] body) {
         HttpRequest.BodyPublisher publisher =
                 body.length == 0 ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofByteArray(body);
         HttpRequest request = HttpRequest.newBuilder(URI.create(server + path))

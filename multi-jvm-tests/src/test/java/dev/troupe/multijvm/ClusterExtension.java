@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Provides tests with a common cluster, a kubectl and an HTTP client for it, and with a workspace for each test that
  * requests one; stops the cluster after the last test.
  */
-final class ClusterExtension implements ParameterResolver {
+public final class ClusterExtension implements ParameterResolver {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ClusterExtension.class);
     private static final AtomicInteger WORKSPACES = new AtomicInteger();
     private static final Set<Class<?>> GIVEN =

@@ -1,10 +1,10 @@
 package dev.troupe.multijvm;
 
-import dev.troupe.app.chaos.client.Connection;
-import dev.troupe.app.client.Credentials;
-import dev.troupe.app.local.ClusterDirectory;
-import dev.troupe.app.local.LocalCluster;
-import dev.troupe.app.local.LocalNode;
+import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalNode;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.HostPrograms;
@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A real, isolated cluster of one node, with an image for every name in the tests' manifests. */
-final class ClusterUnderTest implements AutoCloseable {
+public final class ClusterUnderTest implements AutoCloseable {
     /** The names in the manifests of the course and of the tests for a Linux with a shell. */
     private static final List<String> SHELL_NAMES =
             List.of("busybox:1.28", "busybox:1.37", "busybox:latest", "python:3.11.6-alpine");
@@ -45,40 +45,40 @@ final class ClusterUnderTest implements AutoCloseable {
         this.cluster = new LocalCluster(ClusterDirectory.of(root), System.err::println);
     }
 
-    static ClusterUnderTest start() throws IOException {
+    public static ClusterUnderTest start() throws IOException {
         return start(1);
     }
 
     /** A cluster of several nodes, all of them control nodes. */
-    static ClusterUnderTest start(int nodes) throws IOException {
+    public static ClusterUnderTest start(int nodes) throws IOException {
         return start(nodes, nodes);
     }
 
     /** A cluster of several nodes, of which the first ones are control nodes and the others only run pods. */
-    static ClusterUnderTest start(int nodes, int controlNodes) throws IOException {
+    public static ClusterUnderTest start(int nodes, int controlNodes) throws IOException {
         return new ClusterUnderTest(
                         newDirectory(), new LocalCluster.Spec(nodes, controlNodes, "embedded", "containerd", true))
                 .started();
     }
 
     /** A cluster of several nodes that is not started yet, so that its own database can be connected to its network. */
-    static ClusterUnderTest on(Path directory, int nodes, String jdbcUrl) {
+    public static ClusterUnderTest on(Path directory, int nodes, String jdbcUrl) {
         return new ClusterUnderTest(directory, new LocalCluster.Spec(nodes, jdbcUrl, "containerd", true));
     }
 
     /** A folder for a cluster, which every user may enter. */
-    static Path newDirectory() throws IOException {
+    public static Path newDirectory() throws IOException {
         return Files.createTempDirectory(
                 "troupe", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
     }
 
     /** Creates the network; returns its bridge. */
-    String prepare() {
+    public String prepare() {
         return cluster.prepare(spec);
     }
 
     /** Starts it, and imports the images. */
-    ClusterUnderTest started() throws IOException {
+    public ClusterUnderTest started() throws IOException {
         try {
             up();
             loadImages();
@@ -90,17 +90,17 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Starts the nodes that do not run. */
-    void up() {
+    public void up() {
         cluster.up(spec);
     }
 
     /** Starts the nodes that do not run, with this VTEP, see {@code --vtep}. */
-    void upWith(String vtep) {
+    public void upWith(String vtep) {
         cluster.up(spec.by(vtep));
     }
 
     /** Stops everything; the state stays. */
-    void down() {
+    public void down() {
         cluster.down();
     }
 
@@ -122,7 +122,7 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** The API of this cluster for its administrator. */
-    synchronized Api api() {
+    public synchronized Api api() {
         if (api == null) {
             api = Api.of(kubeconfig());
         }
@@ -130,26 +130,26 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** A separate connection to the address in the kubeconfig, for clients that survive failures of nodes. */
-    Connection connect() throws IOException {
+    public Connection connect() throws IOException {
         Credentials administrator = Credentials.read(kubeconfig());
         return new Connection(administrator, List.of(administrator.server()), 0);
     }
 
     /** The addresses of all nodes. */
-    List<String> nodeAddresses() {
+    public List<String> nodeAddresses() {
         return cluster.nodes().stream().map(LocalCluster.NodeStatus::address).toList();
     }
 
-    String nodeName() {
+    public String nodeName() {
         return cluster.nodes().getFirst().name();
     }
 
-    String nodeAddress() {
+    public String nodeAddress() {
         return cluster.nodes().getFirst().address();
     }
 
     /** The address of a node. */
-    String address(String node) {
+    public String address(String node) {
         return cluster.nodes().stream()
                 .filter(status -> status.name().equals(node))
                 .map(LocalCluster.NodeStatus::address)
@@ -158,22 +158,22 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** One node, to stop and start it, or to simulate failures. */
-    LocalNode node(String name) {
+    public LocalNode node(String name) {
         return cluster.node(name);
     }
 
     /** Whether a node has the address that moves between the nodes. */
-    boolean holdsSharedAddress(String node) {
+    public boolean holdsSharedAddress(String node) {
         return cluster.node(node).holdsSharedAddress();
     }
 
     /** The process id of the node's JVM. */
-    long nodePid() {
+    public long nodePid() {
         return cluster.nodes().getFirst().pid();
     }
 
     /** The process id of a node's JVM. */
-    long pid(String node) {
+    public long pid(String node) {
         return cluster.nodes().stream()
                 .filter(status -> status.name().equals(node))
                 .map(LocalCluster.NodeStatus::pid)
@@ -181,15 +181,15 @@ final class ClusterUnderTest implements AutoCloseable {
                 .orElseThrow();
     }
 
-    Path directory() {
+    public Path directory() {
         return root;
     }
 
-    Path kubeconfig() {
+    public Path kubeconfig() {
         return ClusterDirectory.of(root).kubeconfig();
     }
 
-    Path nodeLog() {
+    public Path nodeLog() {
         return root.resolve(nodeName()).resolve("node.log");
     }
 

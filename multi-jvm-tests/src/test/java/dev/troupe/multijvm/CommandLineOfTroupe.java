@@ -14,19 +14,19 @@ import java.util.concurrent.TimeUnit;
  *
  * @param home the folder of the launcher
  */
-record CommandLineOfTroupe(Path home, Path directory) {
+public record CommandLineOfTroupe(Path home, Path directory) {
     private static final long TIMEOUT_SECONDS = 120;
 
     /** The launcher of the build under test. */
-    CommandLineOfTroupe(Path directory) {
+    public CommandLineOfTroupe(Path directory) {
         this(Path.of(System.getProperty("troupe.home")), directory);
     }
 
     /** The output of a command. */
-    record Said(int exitCode, String out, String err) {}
+    public record Said(int exitCode, String out, String err) {}
 
     /** Runs a command that must succeed; returns its output. */
-    String run(String... arguments) {
+    public String run(String... arguments) {
         Said said = attempt(arguments);
         if (said.exitCode() != 0) {
             throw new AssertionError("troupe " + String.join(" ", arguments) + " failed: " + said);
@@ -35,7 +35,7 @@ record CommandLineOfTroupe(Path home, Path directory) {
     }
 
     /** Runs a command that may fail. */
-    Said attempt(String... arguments) {
+    public Said attempt(String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(home.resolve("troupe").toString());
         command.addAll(List.of(arguments));

@@ -3,8 +3,8 @@ package dev.troupe.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.app.local.ClusterDirectory;
-import dev.troupe.app.local.LocalNode;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A pod that asks for a name all the time, on a node that has no neighbour to answer for it. */
-final class DnsClientPod {
+public final class DnsClientPod {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String POD = """
             apiVersion: v1
@@ -43,7 +43,7 @@ final class DnsClientPod {
     }
 
     /** Stops and crashes the node's JVM, and starts it again. */
-    static void keepsItsAnswers(ClusterUnderTest cluster, Kubectl kubectl, Path folder) throws IOException {
+    public static void keepsItsAnswers(ClusterUnderTest cluster, Kubectl kubectl, Path folder) throws IOException {
         DnsClientPod pod = new DnsClientPod(folder);
         pod.askFor("kubernetes.default.svc.cluster.local");
         kubectl.apply(POD.formatted(folder));

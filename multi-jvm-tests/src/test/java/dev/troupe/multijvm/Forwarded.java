@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A running {@code kubectl port-forward}, on a free port of the loopback. */
-final class Forwarded implements AutoCloseable {
+public final class Forwarded implements AutoCloseable {
     private static final Pattern LISTENING = Pattern.compile("Forwarding from 127\\.0\\.0\\.1:(\\d+) ->");
 
     private final Process process;
@@ -19,7 +19,7 @@ final class Forwarded implements AutoCloseable {
         this.port = port;
     }
 
-    static Forwarded to(Kubectl kubectl, String pod, int podPort) throws IOException {
+    public static Forwarded to(Kubectl kubectl, String pod, int podPort) throws IOException {
         Process process = kubectl.start("port-forward", pod, ":" + podPort, "--address", "127.0.0.1");
         BufferedReader reader =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
@@ -34,7 +34,7 @@ final class Forwarded implements AutoCloseable {
     }
 
     /** The port on 127.0.0.1. */
-    int port() {
+    public int port() {
         return port;
     }
 

@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Containers as the host sees them: as processes. */
-final class HostView {
+public final class HostView {
     private HostView() {}
 
     /** The first process of a container that a pod's status names. */
-    static ProcessHandle process(String containerId) {
+    public static ProcessHandle process(String containerId) {
         return find(containerId).orElseThrow(() -> new IllegalStateException("no process of " + containerId));
     }
 
     /** As {@link #process}; empty if the container has none, since a status may describe one that has ended. */
-    static Optional<ProcessHandle> find(String containerId) {
+    public static Optional<ProcessHandle> find(String containerId) {
         String id = containerId.substring(containerId.indexOf("://") + "://".length());
         return ProcessHandle.allProcesses()
                 .filter(process -> inCgroupOf(process, id))
@@ -40,7 +40,7 @@ final class HostView {
     }
 
     /** The namespace of this kind in which the process is, as {@code net:[4026531840]}. */
-    static String namespace(ProcessHandle process, String kind) {
+    public static String namespace(ProcessHandle process, String kind) {
         try {
             return Files.readSymbolicLink(Path.of("/proc", Long.toString(process.pid()), "ns", kind))
                     .toString();

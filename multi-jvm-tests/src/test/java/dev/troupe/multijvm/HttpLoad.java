@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** {@code wrk}, which sends HTTP requests to a Service, each on a new connection. */
-final class HttpLoad implements AutoCloseable {
+public final class HttpLoad implements AutoCloseable {
     /** Longer than any test puts a load on a Service. */
     private static final int SECONDS = 600;
 
@@ -47,7 +47,7 @@ final class HttpLoad implements AutoCloseable {
     }
 
     /** Creates the Deployment and the Service {@code pages}; returns its URL on a node when it answers. */
-    static String deployPages(Kubectl kubectl, String node) {
+    public static String deployPages(Kubectl kubectl, String node) {
         kubectl.apply(PAGES);
         kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
         String url = "http://" + node + ":"
@@ -56,7 +56,7 @@ final class HttpLoad implements AutoCloseable {
         return url;
     }
 
-    static HttpLoad start(String url) throws IOException {
+    public static HttpLoad start(String url) throws IOException {
         return start(url, SECONDS);
     }
 
@@ -78,7 +78,7 @@ final class HttpLoad implements AutoCloseable {
     }
 
     /** Ends the load, and checks that there was one and that every request got its response. */
-    void endWithoutFailure(String during) throws Exception {
+    public void endWithoutFailure(String during) throws Exception {
         assertThat(wrk.isAlive()).as("there was a load until the end").isTrue();
         // It prints its results then.
         new ProcessBuilder("kill", "-INT", Long.toString(wrk.pid())).start().waitFor();

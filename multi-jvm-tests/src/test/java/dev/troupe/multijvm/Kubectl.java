@@ -2,9 +2,9 @@ package dev.troupe.multijvm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.client.KubectlProgram;
-import dev.troupe.apiserver.client.ProgramDownload;
-import dev.troupe.apiserver.client.ProgramRelease;
+import dev.troupe.kubectl.KubectlProgram;
+import dev.troupe.kubectl.ProgramDownload;
+import dev.troupe.kubectl.ProgramRelease;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The real kubectl. */
-final class Kubectl {
+public final class Kubectl {
     private static final int TIMEOUT_SECONDS = 170;
 
     private final Path program;
@@ -29,14 +29,14 @@ final class Kubectl {
     }
 
     /** kubectl's output. */
-    record Result(int exitCode, String out, String err) {
+    public record Result(int exitCode, String out, String err) {
         /** Both streams, for assertions about what a user sees. */
-        String all() {
+        public String all() {
             return out + err;
         }
     }
 
-    static Kubectl of(Path kubeconfig) {
+    public static Kubectl of(Path kubeconfig) {
         try {
             return new Kubectl(KubectlProgram.find(), kubeconfig);
         } catch (IOException e) {
@@ -47,12 +47,12 @@ final class Kubectl {
         }
     }
 
-    static Kubectl ofVersion(int minor, Path kubeconfig) throws IOException, InterruptedException {
+    public static Kubectl ofVersion(int minor, Path kubeconfig) throws IOException, InterruptedException {
         return new Kubectl(KubectlProgram.ofVersion(minor), kubeconfig);
     }
 
     /** The same kubectl, with this default namespace. */
-    Kubectl in(String namespace) {
+    public Kubectl in(String namespace) {
         Path copy = kubeconfig.resolveSibling("kubeconfig-" + namespace);
         try {
             String text = Files.readString(kubeconfig);
@@ -64,12 +64,12 @@ final class Kubectl {
     }
 
     /** The same kubectl with another configuration file. */
-    Kubectl with(Path otherKubeconfig) {
+    public Kubectl with(Path otherKubeconfig) {
         return new Kubectl(program, otherKubeconfig);
     }
 
     /** The same kubectl, with a bearer token and no certificate. */
-    Kubectl withToken(String token) {
+    public Kubectl withToken(String token) {
         try {
             Path copy = Files.createTempFile("kubeconfig", "");
             Files.writeString(
@@ -84,12 +84,12 @@ final class Kubectl {
     }
 
     /** helm, which is used in the same way. */
-    Kubectl helm() throws IOException, InterruptedException {
+    public Kubectl helm() throws IOException, InterruptedException {
         return new Kubectl(ProgramDownload.get(ProgramRelease.HELM), kubeconfig);
     }
 
     /** Runs a command that must succeed; gives its output. */
-    String run(String... arguments) {
+    public String run(String... arguments) {
         Result result = attempt("", arguments);
         if (result.exitCode() != 0) {
             throw new AssertionError(
@@ -99,7 +99,7 @@ final class Kubectl {
     }
 
     /** Runs a command that must succeed and prints JSON. */
-    JsonNode json(String... arguments) {
+    public JsonNode json(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.add("-o");
         all.add("json");
@@ -107,7 +107,7 @@ final class Kubectl {
     }
 
     /** {@code kubectl apply -f -}, which must succeed. */
-    String apply(String manifest) {
+    public String apply(String manifest) {
         Result result = attempt(manifest, "apply", "-f", "-");
         if (result.exitCode() != 0) {
             throw new AssertionError("kubectl apply failed: " + result.all() + "\n" + manifest);
@@ -116,7 +116,7 @@ final class Kubectl {
     }
 
     /** Runs a command that may fail. */
-    Result attempt(String input, String... arguments) {
+    public Result attempt(String input, String... arguments) {
         try {
             return finish(start(arguments), input, List.of(arguments));
         } catch (IOException e) {
@@ -125,7 +125,7 @@ final class Kubectl {
     }
 
     /** Runs a command as at a user's terminal, with script(1), and types the input there. */
-    Result atTerminal(String input, String... arguments) {
+    public Result atTerminal(String input, String... arguments) {
         List<String> command = new ArrayList<>(List.of("script", "-q", "-e", "-c"));
         command.add(program + " " + String.join(" ", arguments));
         command.add("/dev/null");
@@ -163,7 +163,7 @@ final class Kubectl {
     }
 
     /** Starts a command in parallel to the test; the caller ends it. */
-    Process start(String... arguments) throws IOException {
+    public Process start(String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(program.toString());
         command.addAll(List.of(arguments));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param change a merge patch that the kind allows, and which no controller undoes
  */
-record Sample(String groupVersion, String resource, boolean namespaced, String manifest, String change) {
+public record Sample(String groupVersion, String resource, boolean namespaced, String manifest, String change) {
     private static final String LABEL = "{\"metadata\":{\"labels\":{\"changed\":\"yes\"}}}";
 
     /** No node has this label, which keeps pods pending. */
@@ -30,17 +30,17 @@ record Sample(String groupVersion, String resource, boolean namespaced, String m
              "spec":{"replicas":0,"selector":{"matchLabels":{"app":"NAME"}},
               "template":{"metadata":{"labels":{"app":"NAME"}},"spec":POD_SPEC}}}""".replace("POD_SPEC", POD_SPEC);
 
-    static final Sample POD = new Sample(
+    public static final Sample POD = new Sample(
             "v1",
             "pods",
             true,
             "{\"metadata\":{\"name\":\"NAME\",\"labels\":{\"sample\":\"yes\"}},\"spec\":" + POD_SPEC + "}",
             LABEL);
-    static final Sample REPLICA_SET =
+    public static final Sample REPLICA_SET =
             new Sample("apps/v1", "replicasets", true, WORKLOAD, "{\"spec\":{\"minReadySeconds\":7}}");
-    static final Sample DEPLOYMENT =
+    public static final Sample DEPLOYMENT =
             new Sample("apps/v1", "deployments", true, WORKLOAD, "{\"spec\":{\"revisionHistoryLimit\":7}}");
-    static final Sample POD_TEMPLATE = new Sample(
+    public static final Sample POD_TEMPLATE = new Sample(
             "v1",
             "podtemplates",
             true,
@@ -50,25 +50,25 @@ record Sample(String groupVersion, String resource, boolean namespaced, String m
     static final Sample CONFIG_MAP = new Sample("v1", "configmaps", true, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "data":{"a":"1"},"binaryData":{"b":"AAH/"}}""", "{\"data\":{\"a\":\"2\"}}");
-    static final Sample SECRET = new Sample("v1", "secrets", true, """
+    public static final Sample SECRET = new Sample("v1", "secrets", true, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "data":{"a":"MQ=="},"stringData":{"c":"3"}}""", "{\"stringData\":{\"a\":\"2\"}}");
     static final Sample SERVICE_ACCOUNT =
             new Sample("v1", "serviceaccounts", true, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "imagePullSecrets":[{"name":"x"}]}""", "{\"automountServiceAccountToken\":false}");
-    static final Sample LEASE =
+    public static final Sample LEASE =
             new Sample("coordination.k8s.io/v1", "leases", true, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "spec":{"holderIdentity":"me","leaseDurationSeconds":15,"renewTime":"2026-01-02T03:04:05.678901Z"}}""", "{\"spec\":{\"holderIdentity\":\"you\"}}");
-    static final Sample EVENT = new Sample("v1", "events", true, """
+    public static final Sample EVENT = new Sample("v1", "events", true, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "involvedObject":{"kind":"Pod","namespace":"NAMESPACE","name":"x","apiVersion":"v1"},
              "reason":"Tested","message":"as ever","type":"Normal","count":1,
              "source":{"component":"tests"}}""", "{\"count\":2}");
     static final Sample NAMESPACE = new Sample(
             "v1", "namespaces", false, "{\"metadata\":{\"name\":\"NAME\",\"labels\":{\"sample\":\"yes\"}}}", LABEL);
-    static final Sample NODE = new Sample("v1", "nodes", false, """
+    public static final Sample NODE = new Sample("v1", "nodes", false, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "spec":{"unschedulable":true,"podCIDR":"10.200.0.0/24"}}""", LABEL);
 
@@ -98,7 +98,7 @@ record Sample(String groupVersion, String resource, boolean namespaced, String m
               "ingress":[{"from":[{"podSelector":{"matchExpressions":[{"key":"a","operator":"Exists"}]},
                "namespaceSelector":{}}],"ports":[{"port":80,"endPort":90,"protocol":"TCP"}]}],
               "egress":[{"to":[{"ipBlock":{"cidr":"192.0.2.0/24","except":["192.0.2.128/25"]}}]}]}}""", "{\"spec\":{\"policyTypes\":[\"Ingress\"]}}");
-    static final Sample INGRESS =
+    public static final Sample INGRESS =
             new Sample("networking.k8s.io/v1", "ingresses", true, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "spec":{"ingressClassName":"nobodys","tls":[{"hosts":["NAME.example.com"],"secretName":"NAME"}],
@@ -114,7 +114,7 @@ record Sample(String groupVersion, String resource, boolean namespaced, String m
              "spec":{"autoAssign":false,"addresses":["192.0.2.16/28","192.0.2.40-192.0.2.50"]}}""", "{\"spec\":{\"addresses\":[\"192.0.2.16/28\"]}}");
 
     /** Every kind except IPAddress, whose names are addresses, and those that need a version to be replaced. */
-    static List<Sample> all() {
+    public static List<Sample> all() {
         return Stream.concat(active().stream(), StoredSamples.all().stream()).toList();
     }
 
@@ -141,21 +141,21 @@ record Sample(String groupVersion, String resource, boolean namespaced, String m
     }
 
     /** The object as a client sends it. */
-    ObjectNode object(String namespace, String name) {
+    public ObjectNode object(String namespace, String name) {
         return (ObjectNode) Json.read(manifest.replace("NAMESPACE", namespace).replace("NAME", name));
     }
 
-    String json(String namespace, String name) {
+    public String json(String namespace, String name) {
         return object(namespace, name).toString();
     }
 
     /** The path of the kind's objects in that namespace, or of all if the kind is cluster-scoped. */
-    String collection(String namespace) {
+    public String collection(String namespace) {
         String prefix = (groupVersion.indexOf('/') < 0 ? "/api/" : "/apis/") + groupVersion + "/";
         return prefix + (namespaced ? "namespaces/" + namespace + "/" : "") + resource;
     }
 
-    String path(String namespace, String name) {
+    public String path(String namespace, String name) {
         return collection(namespace) + "/" + name;
     }
 

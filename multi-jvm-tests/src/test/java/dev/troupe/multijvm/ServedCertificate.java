@@ -13,17 +13,17 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /** The certificate that a PostgreSQL server presents to new connections. */
-record ServedCertificate(URI database) {
+public record ServedCertificate(URI database) {
     private static final int REQUEST_BYTES = 8;
     private static final int TLS_PLEASE = 80_877_103;
 
     /** For the database of a JDBC URL. */
-    static ServedCertificate of(String jdbcUrl) {
+    public static ServedCertificate of(String jdbcUrl) {
         return new ServedCertificate(URI.create(jdbcUrl.substring("jdbc:".length())));
     }
 
     /** When it expires. */
-    Instant end() throws IOException, GeneralSecurityException {
+    public Instant end() throws IOException, GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {new TakesAll()}, null);
         try (Socket plain = new Socket(database.getHost(), database.getPort())) {

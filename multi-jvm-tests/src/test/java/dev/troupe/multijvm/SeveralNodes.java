@@ -10,20 +10,20 @@ import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Common functions for tests of clusters with several nodes. */
-final class SeveralNodes {
+public final class SeveralNodes {
     /** Longer than a cluster needs to recover. */
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private SeveralNodes() {}
 
     /** Waits until the condition holds; failed requests are ignored. */
-    static void awaitTrue(String what, Callable<Boolean> condition) {
+    public static void awaitTrue(String what, Callable<Boolean> condition) {
         PollPace pace = new PollPace();
         waiting(what, pace).until(pace.of(condition));
     }
 
     /** Waits until there is a value; failed requests are ignored. */
-    static <T> T awaitValue(String what, Callable<@Nullable T> value) {
+    public static <T> T awaitValue(String what, Callable<@Nullable T> value) {
         PollPace pace = new PollPace();
         return waiting(what, pace).until(pace.of(value), Objects::nonNull);
     }
@@ -36,7 +36,7 @@ final class SeveralNodes {
                 .ignoreExceptions();
     }
 
-    static boolean isReady(Api api, String node) {
+    public static boolean isReady(Api api, String node) {
         return Conditions.isTrue(api.get("/api/v1/nodes/" + node).json(), "Ready");
     }
 }

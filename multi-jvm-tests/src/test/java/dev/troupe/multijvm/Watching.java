@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
 /** A watch as a client sees it: the events received so far. */
-final class Watching implements AutoCloseable {
+public final class Watching implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
@@ -26,17 +26,17 @@ final class Watching implements AutoCloseable {
     private volatile boolean ended;
 
     /** One line of a watch. */
-    record Event(String type, JsonNode object) {
-        String name() {
+    public record Event(String type, JsonNode object) {
+        public String name() {
             return object.at("/metadata/name").asText();
         }
 
-        long revision() {
+        public long revision() {
             return object.at("/metadata/resourceVersion").asLong();
         }
 
         /** Type and name, for comparison with expected events. */
-        String brief() {
+        public String brief() {
             return type + " " + name();
         }
     }
@@ -47,7 +47,7 @@ final class Watching implements AutoCloseable {
     }
 
     /** @param path with {@code watch=true} among its parameters */
-    static Watching open(Api api, String path) {
+    public static Watching open(Api api, String path) {
         return open(api, path, "application/json");
     }
 
@@ -72,12 +72,12 @@ final class Watching implements AutoCloseable {
     }
 
     /** The received events. */
-    List<Event> events() {
+    public List<Event> events() {
         return List.copyOf(events);
     }
 
     /** The received events, without bookmarks. */
-    List<String> briefs() {
+    public List<String> briefs() {
         return events.stream()
                 .filter(event -> !event.type().equals("BOOKMARK"))
                 .map(Event::brief)
@@ -85,14 +85,14 @@ final class Watching implements AutoCloseable {
     }
 
     /** Waits for an event and returns it. */
-    Event await(String type, String name) {
+    public Event await(String type, String name) {
         return await(
                 type + " " + name,
                 event -> event.type().equals(type) && event.name().equals(name));
     }
 
     /** Waits for an event and returns it. */
-    Event await(String what, Predicate<Event> condition) {
+    public Event await(String what, Predicate<Event> condition) {
         Awaitility.await(what)
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
@@ -102,7 +102,7 @@ final class Watching implements AutoCloseable {
     }
 
     /** Waits until exactly these have arrived, each as type and name, without bookmarks. */
-    void awaitBriefs(String... expected) {
+    public void awaitBriefs(String... expected) {
         Awaitility.await()
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
@@ -110,7 +110,7 @@ final class Watching implements AutoCloseable {
                 .untilAsserted(() -> assertThat(briefs()).containsExactly(expected));
     }
 
-    void awaitEnd() {
+    public void awaitEnd() {
         Awaitility.await()
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One test's own namespace in the shared cluster, with common steps of tests. It is deleted when the test ends. */
-final class Workspace implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+public final class Workspace implements ExtensionContext.Store.CloseableResource, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
@@ -41,37 +41,37 @@ final class Workspace implements ExtensionContext.Store.CloseableResource, AutoC
     }
 
     /** The real kubectl, with this default namespace. */
-    Kubectl kubectl() {
+    public Kubectl kubectl() {
         return kubectl;
     }
 
-    Api api() {
+    public Api api() {
         return api;
     }
 
-    String namespace() {
+    public String namespace() {
         return namespace;
     }
 
     /** The path of something of the core group in this namespace, such as {@code pods/web}. */
-    String path(String resource) {
+    public String path(String resource) {
         return "/api/v1/namespaces/" + namespace + "/" + resource;
     }
 
-    Api.Answer get(String resource) {
+    public Api.Answer get(String resource) {
         return api.get(path(resource));
     }
 
-    void apply(String manifest) {
+    public void apply(String manifest) {
         kubectl.apply(manifest);
     }
 
-    JsonNode pod(String name) {
+    public JsonNode pod(String name) {
         return get("pods/" + name).json();
     }
 
     /** The status of a container of a pod, or a missing node. */
-    JsonNode container(String pod, String container) {
+    public JsonNode container(String pod, String container) {
         return containerOf(pod(pod), container);
     }
 
@@ -87,12 +87,12 @@ final class Workspace implements ExtensionContext.Store.CloseableResource, AutoC
     }
 
     /** Waits until the pod fulfils the condition, and returns it. */
-    JsonNode awaitPod(String name, Predicate<JsonNode> condition) {
+    public JsonNode awaitPod(String name, Predicate<JsonNode> condition) {
         return awaitObject("pods/" + name, condition);
     }
 
     /** Waits until the object of the core group fulfils the condition, and returns it. */
-    JsonNode awaitObject(String resource, Predicate<JsonNode> condition) {
+    public JsonNode awaitObject(String resource, Predicate<JsonNode> condition) {
         return await().atMost(PATIENCE)
                 .pollInterval(LOOK_EVERY)
                 .pollDelay(Duration.ZERO)
@@ -100,29 +100,29 @@ final class Workspace implements ExtensionContext.Store.CloseableResource, AutoC
     }
 
     /** Waits until the status of one of the pod's containers fulfils the condition, and returns it. */
-    JsonNode awaitContainer(String pod, String container, Predicate<JsonNode> condition) {
+    public JsonNode awaitContainer(String pod, String container, Predicate<JsonNode> condition) {
         return containerOf(awaitPod(pod, object -> condition.test(containerOf(object, container))), container);
     }
 
-    JsonNode awaitReady(String pod) {
+    public JsonNode awaitReady(String pod) {
         return awaitPod(pod, object -> isTrue(object, "Ready"));
     }
 
-    JsonNode awaitPhase(String pod, String phase) {
+    public JsonNode awaitPhase(String pod, String phase) {
         return awaitPod(pod, object -> object.at("/status/phase").asText().equals(phase));
     }
 
-    void awaitGone(String resource) {
+    public void awaitGone(String resource) {
         awaitTrue(() -> get(resource).code() == 404);
     }
 
-    void awaitTrue(Callable<Boolean> condition) {
+    public void awaitTrue(Callable<Boolean> condition) {
         PollPace pace = new PollPace();
         await().atMost(PATIENCE).pollInterval(pace).pollDelay(Duration.ZERO).until(pace.of(condition));
     }
 
     /** Waits for an event about the object whose message contains this text, and returns the event. */
-    JsonNode awaitEvent(String name, String reason, String messagePart) {
+    public JsonNode awaitEvent(String name, String reason, String messagePart) {
         await().atMost(PATIENCE)
                 .pollInterval(LOOK_EVERY)
                 .pollDelay(Duration.ZERO)
@@ -146,23 +146,23 @@ final class Workspace implements ExtensionContext.Store.CloseableResource, AutoC
                 .toList();
     }
 
-    static boolean isTrue(JsonNode object, String condition) {
+    public static boolean isTrue(JsonNode object, String condition) {
         return Conditions.isTrue(object, condition);
     }
 
-    String logs(String pod) {
+    public String logs(String pod) {
         return kubectl.run("logs", pod);
     }
 
     /** Waits until the log has this content. A pod is Ready before its programs have written anything. */
-    void awaitLogs(String content, String... podAndOptions) {
+    public void awaitLogs(String content, String... podAndOptions) {
         String[] command =
                 Stream.concat(Stream.of("logs"), Stream.of(podAndOptions)).toArray(String[]::new);
         awaitSaid(said -> assertThat(said).isEqualTo(content), command);
     }
 
     /** Waits until the output of kubectl passes the check. Statuses, events and rights follow a write a little later. */
-    void awaitSaid(Consumer<String> check, String... command) {
+    public void awaitSaid(Consumer<String> check, String... command) {
         PollPace pace = new PollPace();
         Callable<Boolean> checked = pace.of(() -> {
             check.accept(kubectl.attempt("", command).out());
@@ -172,14 +172,14 @@ final class Workspace implements ExtensionContext.Store.CloseableResource, AutoC
     }
 
     /** Waits until a web server listens in the pod's first container. */
-    void awaitPort(String pod, int port) {
+    public void awaitPort(String pod, int port) {
         awaitTrue(() -> kubectl.attempt("", "exec", pod, "--", "nc", "127.0.0.1", Integer.toString(port))
                         .exitCode()
                 == 0);
     }
 
     /** Runs a shell command line in the pod's first container; it must succeed. */
-    String shell(String pod, String commandLine) {
+    public String shell(String pod, String commandLine) {
         return kubectl.run("exec", pod, "--", "sh", "-c", commandLine);
     }
 
@@ -187,12 +187,12 @@ final class Workspace implements ExtensionContext.Store.CloseableResource, AutoC
      * Runs a shell command line that may end the pod's first container. A container's end kills all of its processes,
      * perhaps before the command can return its exit code, so this is ignored.
      */
-    void shellToTheEnd(String pod, String commandLine) {
+    public void shellToTheEnd(String pod, String commandLine) {
         kubectl.attempt("", "exec", pod, "--", "sh", "-c", commandLine);
     }
 
     /** Runs a shell command line in a container of the pod; it must succeed. */
-    String shell(String pod, String container, String commandLine) {
+    public String shell(String pod, String container, String commandLine) {
         return kubectl.run("exec", pod, "-c", container, "--", "sh", "-c", commandLine);
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Clients that create ConfigMaps one after the other, and record what the server acknowledged. They retry once, as
  * client libraries do: at once if there was no response, and after the requested time if the server sends one.
  */
-final class Writers implements AutoCloseable {
+public final class Writers implements AutoCloseable {
     private static final int THREADS = 4;
 
     private final Api api;
@@ -39,7 +39,7 @@ final class Writers implements AutoCloseable {
     }
 
     /** @param prefix of the names */
-    static Writers start(Api api, String collection, String prefix) {
+    public static Writers start(Api api, String collection, String prefix) {
         Writers writers = new Writers(api, collection, prefix);
         for (int thread = 0; thread < THREADS; thread++) {
             int number = thread;
@@ -105,12 +105,12 @@ final class Writers implements AutoCloseable {
     }
 
     /** The acknowledged names, with their revisions. */
-    Map<String, Long> acknowledged() {
+    public Map<String, Long> acknowledged() {
         return acknowledged;
     }
 
     /** All objects of these clients that the server has now, with their revisions. */
-    Map<String, Long> stored() {
+    public Map<String, Long> stored() {
         Map<String, Long> stored = new TreeMap<>();
         for (JsonNode object : api.get(collection).json().path("items")) {
             String name = object.at("/metadata/name").asText();
@@ -122,22 +122,22 @@ final class Writers implements AutoCloseable {
     }
 
     /** The status codes that requested a retry, with their numbers. */
-    Map<Integer, AtomicInteger> putOff() {
+    public Map<Integer, AtomicInteger> putOff() {
         return putOff;
     }
 
     /** The status codes that remained after a retry, with their numbers. */
-    Map<Integer, AtomicInteger> refused() {
+    public Map<Integer, AtomicInteger> refused() {
         return refused;
     }
 
     /** How many requests had no response, even after a retry, by second. */
-    Map<Instant, AtomicInteger> unanswered() {
+    public Map<Instant, AtomicInteger> unanswered() {
         return unanswered;
     }
 
     /** How long the slowest attempt since the last call took. */
-    long slowestMillis() {
+    public long slowestMillis() {
         return slowestMillis.getAndSet(0);
     }
 

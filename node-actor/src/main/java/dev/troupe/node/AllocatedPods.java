@@ -2,12 +2,12 @@ package dev.troupe.node;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.node.plan.CgroupPlan;
 import dev.troupe.node.plan.NodeContext;
-import dev.troupe.node.plan.PodAdmission;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.Resizing;
+import dev.troupe.node.plan.config.CgroupPlan;
+import dev.troupe.node.plan.node.PodAdmission;
 import dev.troupe.node.pod.PodObject;
 import dev.troupe.protocol.feed.ChangeFeed;
 import io.fabric8.kubernetes.api.model.Pod;

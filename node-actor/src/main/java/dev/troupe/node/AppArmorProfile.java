@@ -1,8 +1,8 @@
 package dev.troupe.node;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.plan.Confinement;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.node.plan.config.Confinement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

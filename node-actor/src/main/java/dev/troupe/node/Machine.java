@@ -1,9 +1,9 @@
 package dev.troupe.node;
 
 import dev.troupe.api.KubernetesVersion;
-import dev.troupe.node.plan.EvictionRanking;
-import dev.troupe.node.plan.NodeFacts;
-import dev.troupe.node.plan.NodeStatusPlan;
+import dev.troupe.node.plan.eviction.EvictionRanking;
+import dev.troupe.node.plan.node.NodeFacts;
+import dev.troupe.node.plan.node.NodeStatusPlan;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.usage.ControlGroupReader;
 import dev.troupe.protocol.volume.VolumeManager;

@@ -2,11 +2,11 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.node.plan.EvictionRanking;
-import dev.troupe.node.plan.NodeFacts;
 import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.plan.eviction.EvictionRanking;
+import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.pod.PodFolders;
 import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.pod.PodReport;

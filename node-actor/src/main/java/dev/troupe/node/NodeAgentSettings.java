@@ -1,13 +1,13 @@
 package dev.troupe.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.node.plan.Confinement;
-import dev.troupe.node.plan.ImageVerification;
-import dev.troupe.node.plan.NodeRegistrationSpec;
-import dev.troupe.node.plan.NodeTaint;
-import dev.troupe.node.plan.PodPaths;
-import dev.troupe.node.plan.ShutdownSettings;
-import dev.troupe.node.plan.StorageSettings;
+import dev.troupe.node.plan.config.Confinement;
+import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.eviction.StorageSettings;
+import dev.troupe.node.plan.image.ImageVerification;
+import dev.troupe.node.plan.node.NodeRegistrationSpec;
+import dev.troupe.node.plan.node.NodeTaint;
+import dev.troupe.node.plan.node.ShutdownSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,11 +2,11 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
-import dev.troupe.node.plan.EvictionRanking;
-import dev.troupe.node.plan.EvictionRanking.Candidate;
-import dev.troupe.node.plan.EvictionRanking.Shortage;
-import dev.troupe.node.plan.EvictionRanking.Victim;
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.plan.eviction.EvictionRanking;
+import dev.troupe.node.plan.eviction.EvictionRanking.Candidate;
+import dev.troupe.node.plan.eviction.EvictionRanking.Shortage;
+import dev.troupe.node.plan.eviction.EvictionRanking.Victim;
 import dev.troupe.node.pod.EvictionMetrics;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.time.BackOff;

@@ -2,7 +2,7 @@ package dev.troupe.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.node.plan.Confinement;
+import dev.troupe.node.plan.config.Confinement;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.node.adapter.simulated.Behaviour;
-import dev.troupe.node.plan.EvictionRanking;
-import dev.troupe.node.plan.EvictionRanking.Shortage;
-import dev.troupe.node.plan.EvictionRanking.Victim;
-import dev.troupe.node.plan.NodeFacts;
-import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.eviction.EvictionRanking;
+import dev.troupe.node.plan.eviction.EvictionRanking.Shortage;
+import dev.troupe.node.plan.eviction.EvictionRanking.Victim;
+import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.testkit.Metrics;
 import dev.troupe.testkit.PodBuilder;

@@ -1,8 +1,8 @@
 package dev.troupe.service;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.network.Nftables;
 import dev.troupe.protocol.network.HostPorts;
-import dev.troupe.protocol.network.Nftables;
 import dev.troupe.service.plan.HostPortMap;
 import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.plan.NftablesScript;

@@ -1,6 +1,6 @@
 package dev.troupe.storage;
 
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.plan.VolumeSpec.FileContent;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.troupe.storage;
 
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.storage.plan.VolumeSpec;
 import dev.troupe.storage.port.HostStorage;

@@ -1,7 +1,7 @@
 package dev.troupe.storage;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.VolumePart;

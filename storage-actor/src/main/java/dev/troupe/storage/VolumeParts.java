@@ -1,6 +1,6 @@
 package dev.troupe.storage;
 
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.VolumePart;
 import dev.troupe.storage.port.Mounts;
 import dev.troupe.storage.port.Mounts.OpenFile;

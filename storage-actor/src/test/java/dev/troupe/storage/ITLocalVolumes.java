@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeDeletion;
 import dev.troupe.protocol.volume.csi.CsiDrivers;

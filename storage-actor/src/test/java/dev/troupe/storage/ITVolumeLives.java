@@ -3,8 +3,8 @@ package dev.troupe.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.controller.EventRecorder;
-import dev.troupe.protocol.process.Subprocess;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;

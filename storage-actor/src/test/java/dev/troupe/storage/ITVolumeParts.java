@@ -3,7 +3,7 @@ package dev.troupe.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.VolumePart;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.port.Mounts;

@@ -3,7 +3,7 @@ package dev.troupe.workload;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.object.WriteResponse;
-import dev.troupe.workload.plan.ReplicaSetStatus.Failure;
+import dev.troupe.workload.replicaset.plan.ReplicaSetStatus.Failure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure the refusal for the status, null if there was none
  */
-record WriteResult(ReconcileResult round, @Nullable Failure failure) {
-    static final WriteResult NOTHING = new WriteResult(ReconcileResult.NOTHING, null);
+public record WriteResult(ReconcileResult round, @Nullable Failure failure) {
+    public static final WriteResult NOTHING = new WriteResult(ReconcileResult.NOTHING, null);
 
-    static WriteResult wrote(WriteResponse written) {
+    public static WriteResult wrote(WriteResponse written) {
         return new WriteResult(ReconcileResult.wrote(written), null);
     }
 
-    static WriteResult failed(Failure failure) {
+    public static WriteResult failed(Failure failure) {
         return new WriteResult(ReconcileResult.FAILED, failure);
     }
 
     /** For {@code CompletionStage.handle}: ignores deleted objects, because the view will show the deletion as well. */
-    static WriteResult unlessGone(@Nullable WriteResponse written, @Nullable Throwable refused) {
+    public static WriteResult unlessGone(@Nullable WriteResponse written, @Nullable Throwable refused) {
         if (written != null) {
             return wrote(written);
         }
@@ -35,12 +35,12 @@ record WriteResult(ReconcileResult round, @Nullable Failure failure) {
                 : new WriteResult(ReconcileResult.FAILED, null);
     }
 
-    WriteResult and(WriteResult other) {
+    public WriteResult and(WriteResult other) {
         return new WriteResult(round.and(other.round), failure != null ? failure : other.failure);
     }
 
     /** Completes when all stages have completed; none of them fails. */
-    static CompletionStage<WriteResult> all(List<CompletionStage<WriteResult>> writes) {
+    public static CompletionStage<WriteResult> all(List<CompletionStage<WriteResult>> writes) {
         CompletionStage<WriteResult> all = CompletableFuture.completedFuture(NOTHING);
         for (CompletionStage<WriteResult> write : writes) {
             all = all.thenCombine(write, WriteResult::and);

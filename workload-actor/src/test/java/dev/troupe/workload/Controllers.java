@@ -32,7 +32,7 @@ public final class Controllers {
     }
 
     /** Sends the controller its current object before the feed does. */
-    static void selfChanged(ActorRef<Change> parent, StoredObject object) {
+    public static void selfChanged(ActorRef<Change> parent, StoredObject object) {
         parent.tell(new Change(Change.Type.MODIFIED, object, null));
     }
 

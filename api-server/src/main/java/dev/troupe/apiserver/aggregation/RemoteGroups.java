@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.discovery.GroupExtension;
-import dev.troupe.customresource.VersionOrder;
+import dev.troupe.customresource.definition.VersionOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

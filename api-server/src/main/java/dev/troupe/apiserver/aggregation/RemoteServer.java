@@ -2,7 +2,7 @@ package dev.troupe.apiserver.aggregation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.security.Tls;
+import dev.troupe.authentication.Tls;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxySettings;
 import dev.troupe.httpproxy.ReverseProxy;

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.audit;
 
-import dev.troupe.apiserver.http.Body;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
 import java.util.Map;

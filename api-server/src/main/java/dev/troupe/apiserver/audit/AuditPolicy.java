@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.audit;
 
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.audit;
 
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.Collections;
 import java.util.List;

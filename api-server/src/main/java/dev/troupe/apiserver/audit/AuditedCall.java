@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.audit;
 
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package dev.troupe.apiserver.audit;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.KindDefinition;
 import dev.troupe.apiserver.audit.AuditEvent.Result;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.AuditTrail;
-import dev.troupe.apiserver.http.Body;
-import dev.troupe.apiserver.http.EventLoop;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.http.ResponseTracker;
-import dev.troupe.apiserver.request.RequestInfo;
-import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.AuditTrail;
+import dev.troupe.httpserver.Body;
+import dev.troupe.httpserver.EventLoop;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.httpserver.ResponseTracker;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
 import java.util.Map;
@@ -141,13 +141,13 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
     }
 
     @Override
-    public void body(byte[] bytes, @Nullable String contentType, ServedResource resource) {
+    public void body(byte[] bytes, @Nullable String contentType, KindDefinition kind, String schema) {
         // A create request names its object only in the body.
         if (bytes.length > 0
                 && (logs(Level.REQUEST)
                         || info.verb().equals("create")
                         || info.verb().equals("update"))) {
-            body = new RequestObject(bytes, contentType, info, resource);
+            body = new RequestObject(bytes, contentType, info, kind, schema);
         }
     }
 

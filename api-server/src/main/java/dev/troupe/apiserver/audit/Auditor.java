@@ -1,13 +1,13 @@
 package dev.troupe.apiserver.audit;
 
+import dev.troupe.admission.AuditAnnotations;
 import dev.troupe.api.Failures;
-import dev.troupe.apiserver.admission.AuditAnnotations;
 import dev.troupe.apiserver.audit.AuditSettings.Mode;
-import dev.troupe.apiserver.history.HistoryHandler;
-import dev.troupe.apiserver.http.AuditTrail;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.request.RequestInfo;
-import dev.troupe.apiserver.security.Authenticator;
+import dev.troupe.authentication.Authenticator;
+import dev.troupe.authorization.HistoryPaths;
+import dev.troupe.httpserver.AuditTrail;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.UserInfo;
@@ -89,7 +89,7 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
     private static boolean isLasting(RequestInfo info) {
         return info.mayLast()
                 || (info.verb().equals("get")
-                        && (HistoryHandler.covers(info.path())
+                        && (HistoryPaths.covers(info.path())
                                 || !GatewayPaths.node(info.path()).isEmpty()));
     }
 

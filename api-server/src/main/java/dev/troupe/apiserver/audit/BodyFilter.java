@@ -2,7 +2,7 @@ package dev.troupe.apiserver.audit;
 
 import com.fasterxml.jackson.core.filter.TokenFilter;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.filter.TokenFilter;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.MicroTime;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

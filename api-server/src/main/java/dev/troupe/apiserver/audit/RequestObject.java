@@ -6,13 +6,13 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.codec.YamlDocuments;
-import dev.troupe.apiserver.request.RequestInfo;
-import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.httpserver.RequestInfo;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a request, as received. */
-record RequestObject(byte[] bytes, @Nullable String contentType, RequestInfo info, ServedResource resource) {
+record RequestObject(
+        byte[] bytes, @Nullable String contentType, RequestInfo info, KindDefinition kind, String kindSchema) {
     private static final ObjectDecoder DECODER = new ObjectDecoder();
 
     /** As JSON; empty if it has another format and cannot be converted. */
@@ -40,9 +40,9 @@ record RequestObject(byte[] bytes, @Nullable String contentType, RequestInfo inf
         if (info.verb().startsWith("delete")) {
             return "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
         }
-        KindDefinition.Subresource part = resource.kind().subresource(info.subresource());
-        if (part == null || part.kind().equals(resource.kind().kind())) {
-            return resource.schema();
+        KindDefinition.Subresource part = kind.subresource(info.subresource());
+        if (part == null || part.kind().equals(kind.kind())) {
+            return kindSchema;
         }
         String group = part.group().isEmpty() ? "core" : part.group().split("\\.", 2)[0];
         return "io.k8s.api." + group + '.' + part.version() + '.' + part.kind();

@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.discovery;
 
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestContext;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.troupe.apiserver.discovery;
 
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.http.AcceptHeader;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.resource.ServedResources;
+import dev.troupe.httpserver.AcceptHeader;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestContext;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

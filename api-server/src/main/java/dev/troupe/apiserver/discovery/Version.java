@@ -2,7 +2,7 @@ package dev.troupe.apiserver.discovery;
 
 import dev.troupe.api.Json;
 import dev.troupe.api.KubernetesVersion;
-import dev.troupe.apiserver.http.Answer;
+import dev.troupe.httpserver.Answer;
 
 /** Serves {@code /version}: the Kubernetes version of this API. */
 final class Version {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.DefaultFlowControl;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.history.HistoryHandler;
-import dev.troupe.apiserver.http.HeaderName;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.http.Turn;
 import dev.troupe.apiserver.limit.RequestLimits;
-import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.request.RequestTimeout;
+import dev.troupe.authorization.HistoryPaths;
+import dev.troupe.httpserver.HeaderName;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.httpserver.Turn;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -130,7 +130,7 @@ public final class FlowControl {
     private static boolean needsNoSeat(RequestInfo info) {
         return info.resourceRequest()
                 ? info.mayLast() && !isWatch(info)
-                : !GatewayPaths.node(info.path()).isEmpty() || HistoryHandler.covers(info.path());
+                : !GatewayPaths.node(info.path()).isEmpty() || HistoryPaths.covers(info.path());
     }
 
     private static boolean isWatch(RequestInfo info) {

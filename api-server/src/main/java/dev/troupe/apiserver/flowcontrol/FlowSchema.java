@@ -2,7 +2,7 @@ package dev.troupe.apiserver.flowcontrol;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;

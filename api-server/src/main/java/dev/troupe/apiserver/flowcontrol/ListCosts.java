@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.flowcontrol;
 
-import dev.troupe.apiserver.http.Query;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestInfo;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.flowcontrol;
 
-import dev.troupe.apiserver.http.EventLoop;
-import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.httpserver.EventLoop;
+import dev.troupe.httpserver.RequestContext;
 import io.vertx.core.Vertx;
 
 /** A paused request that waits for seats. All methods except {@link #seated} run on its event loop. */

@@ -6,16 +6,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.RequestBody;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.request.RequestInfo;
-import dev.troupe.apiserver.security.NodeAuthorizer;
+import dev.troupe.authorization.NodeAuthorizer;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestBody;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -37,8 +38,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * authorized for the node in the path. One instance serves all event loops.
  */
 public final class NodeGateway {
-    /** The label of control nodes; workers cannot set it on themselves. */
-    public static final String CONTROL_LABEL = "node-role.kubernetes.io/control-plane";
 
     private static final int MAX_BODY_BYTES = 64 * 1024;
     private static final int CREATED = 201;
@@ -136,7 +135,7 @@ public final class NodeGateway {
     private ArrayNode servers() {
         ArrayNode servers = Json.array();
         for (StoredObject node : feed.list(FeedFilter.of(Resources.NODES)).objects()) {
-            if (node.header().labels().containsKey(CONTROL_LABEL)) {
+            if (node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)) {
                 for (JsonNode address : node.tree().path("status").path("addresses")) {
                     if (Json.text(address, "type").equals("InternalIP")) {
                         servers.add(Json.text(address, "address") + ':' + apiPort);

@@ -1,8 +1,9 @@
 package dev.troupe.apiserver.health;
 
 import dev.troupe.api.Failures;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.Query;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.HealthMetrics;
+import dev.troupe.httpserver.Query;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

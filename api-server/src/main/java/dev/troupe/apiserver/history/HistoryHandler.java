@@ -8,10 +8,11 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.http.Query;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.request.RequestInfo;
-import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.authorization.HistoryPaths;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
@@ -27,7 +28,6 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
@@ -36,10 +36,8 @@ import java.util.function.Predicate;
  * it. If a response cannot be completed, the connection is closed without a regular end of the stream.
  */
 public final class HistoryHandler {
-    private static final String PREFIX = "/troupe/";
     private static final String LINES = "application/x-ndjson";
     private static final String GZIP = "application/gzip";
-    private static final Set<String> FILTERED = Set.of("replay", "events", "diff", "extent");
     private static final byte[] NEW_LINE = {'\n'};
 
     private final ClusterHistory history;
@@ -67,21 +65,6 @@ public final class HistoryHandler {
         this.workers = workers;
     }
 
-    /** Whether this handler serves a path. */
-    public static boolean covers(String path) {
-        return path.startsWith(PREFIX);
-    }
-
-    /**
-     * Whether a request shows only the objects that the caller may read. The others show everything, or change the
-     * journal.
-     */
-    public static boolean isFiltered(RequestInfo info) {
-        return info.verb().equals("get")
-                && covers(info.path())
-                && FILTERED.contains(info.path().substring(PREFIX.length()));
-    }
-
     /** Writes a response. */
     @FunctionalInterface
     private interface Writer {
@@ -96,7 +79,7 @@ public final class HistoryHandler {
     public void serve(RequestInfo info, RequestContext exchange, UserInfo caller) {
         VisiblePast visible = new VisiblePast(caller, authorizer, feed, history);
         Query query = exchange.query();
-        switch (info.verb() + ' ' + info.path().substring(PREFIX.length())) {
+        switch (info.verb() + ' ' + info.path().substring(HistoryPaths.PREFIX.length())) {
             case "get replay" -> stream(exchange, LINES, out -> state(query, visible, out));
             case "get events" -> stream(exchange, LINES, out -> story(query, visible, out));
             case "get extent" -> stream(exchange, LINES, this::extent);

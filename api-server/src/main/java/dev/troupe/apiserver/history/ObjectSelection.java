@@ -3,7 +3,7 @@ package dev.troupe.apiserver.history;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.http.Query;
+import dev.troupe.httpserver.Query;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;

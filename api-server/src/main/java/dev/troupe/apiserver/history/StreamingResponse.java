@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.history;
 
-import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.httpserver.RequestContext;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;

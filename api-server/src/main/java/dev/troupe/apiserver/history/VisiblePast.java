@@ -3,7 +3,7 @@ package dev.troupe.apiserver.history;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.authorization.Authorizer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.ClusterHistory;

@@ -3,10 +3,9 @@ package dev.troupe.apiserver.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.RequestBody;
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestBody;
+import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.object.UserInfo;
@@ -27,13 +26,6 @@ public final class JoinEndpoint {
     public JoinEndpoint(NodeJoinService admission, Executor workers) {
         this.admission = admission;
         this.workers = workers;
-    }
-
-    /** Whether a request is for this endpoint. */
-    public static boolean isJoin(RequestInfo info) {
-        return !info.resourceRequest()
-                && info.path().equals(JoinRequest.PATH)
-                && info.verb().equals("post");
     }
 
     /** Reads the body and responds; must be called on the request's event loop. */

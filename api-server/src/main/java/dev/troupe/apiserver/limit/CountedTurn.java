@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.limit;
 
-import dev.troupe.apiserver.http.Turn;
+import dev.troupe.httpserver.Turn;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package dev.troupe.apiserver.limit;
 
-import dev.troupe.apiserver.http.Turn;
+import dev.troupe.httpserver.Bytes;
+import dev.troupe.httpserver.Turn;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;

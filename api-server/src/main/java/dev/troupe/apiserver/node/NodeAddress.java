@@ -2,7 +2,7 @@ package dev.troupe.apiserver.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.stream.DialFailure;
+import dev.troupe.httpserver.DialFailure;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.apiserver.security.NodePeer;
-import dev.troupe.apiserver.security.Tls;
-import dev.troupe.apiserver.stream.Dialer;
-import dev.troupe.apiserver.stream.PodAccess;
-import dev.troupe.apiserver.stream.StreamTarget;
+import dev.troupe.authentication.Tls;
 import dev.troupe.httpproxy.ProxySettings;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.httpproxy.TcpKeepAlive;
+import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.kubeletapi.stream.Dialer;
+import dev.troupe.kubeletapi.stream.PodAccess;
+import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.pki.AuthorityTrust;
 import dev.troupe.pki.Identity;
 import dev.troupe.protocol.feed.ChangeFeed;

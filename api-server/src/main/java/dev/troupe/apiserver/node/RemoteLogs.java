@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.apiserver.stream.StreamTarget;
+import dev.troupe.kubeletapi.stream.StreamTarget;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;

@@ -1,8 +1,8 @@
 package dev.troupe.apiserver.page;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestContext;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;

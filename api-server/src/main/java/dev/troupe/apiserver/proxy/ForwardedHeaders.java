@@ -1,8 +1,8 @@
 package dev.troupe.apiserver.proxy;
 
-import dev.troupe.apiserver.http.UpgradablePosts;
-import dev.troupe.apiserver.security.Impersonation;
+import dev.troupe.authorization.Impersonation;
 import dev.troupe.httpproxy.HopByHopHeaders;
+import dev.troupe.httpserver.UpgradablePosts;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;

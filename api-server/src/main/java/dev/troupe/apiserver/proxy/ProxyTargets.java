@@ -6,11 +6,11 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.NodeAddress;
-import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.httpproxy.Backend;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.BackendAddresses;
 import dev.troupe.protocol.network.ServiceEndpoints;
-import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -82,7 +82,7 @@ public final class ProxyTargets {
         if (id.portNumber() == 0) {
             throw ProxyId.invalid("node", id.name() + ':' + id.port());
         }
-        if (!isAllowed(endpoint.host())) {
+        if (!BackendAddresses.isAllowed(endpoint.host())) {
             throw ApiException.badRequest("address not allowed");
         }
         return new Target(List.of(new Backend(endpoint.host(), id.portNumber(), protocol(id))), "");
@@ -95,7 +95,7 @@ public final class ProxyTargets {
             throw ProxyId.invalid("pod", text);
         }
         String address = Json.text(pod.path("status"), "podIP");
-        if (!isAllowed(address)) {
+        if (!BackendAddresses.isAllowed(address)) {
             throw ApiException.badRequest("address not allowed");
         }
         return new Backend(address, port, protocol(id));
@@ -124,7 +124,7 @@ public final class ProxyTargets {
         String port = servicePort(found(key), id, text);
         List<ServiceEndpoints.Address> addresses =
                 ServiceEndpoints.of(ServiceEndpoints.slices(feed, key.namespace(), key.name()), port);
-        addresses.removeIf(address -> !isAllowed(address.host()));
+        addresses.removeIf(address -> !BackendAddresses.isAllowed(address.host()));
         if (addresses.isEmpty()) {
             throw noEndpoints(text, RETRY_SECONDS);
         }
@@ -161,18 +161,5 @@ public final class ProxyTargets {
 
     private JsonNode found(ResourceKey key) {
         return feed.find(key).orElseThrow(() -> ApiException.notFound(key)).tree();
-    }
-
-    /** A pod object must not give access to this machine itself, or to addresses that only it can reach. */
-    public static boolean isAllowed(String address) {
-        try {
-            InetAddress literal = InetAddress.ofLiteral(address);
-            return !literal.isLoopbackAddress()
-                    && !literal.isLinkLocalAddress()
-                    && !literal.isAnyLocalAddress()
-                    && !literal.isMulticastAddress();
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.render;
 
-import dev.troupe.apiserver.http.Body;
+import dev.troupe.httpserver.Body;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;

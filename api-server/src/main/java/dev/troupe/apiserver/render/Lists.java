@@ -3,7 +3,7 @@ package dev.troupe.apiserver.render;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.schema.EmptyParts;
-import dev.troupe.apiserver.http.Body;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.function.Function;

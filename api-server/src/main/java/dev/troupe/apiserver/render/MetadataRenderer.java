@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.http.Body;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
 
 /** Only the metadata of objects: PartialObjectMetadata and its list. */

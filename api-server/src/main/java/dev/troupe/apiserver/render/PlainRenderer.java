@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.TextGaps;
-import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 

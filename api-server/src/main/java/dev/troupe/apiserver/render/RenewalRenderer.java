@@ -3,7 +3,7 @@ package dev.troupe.apiserver.render;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.MicroTime;
-import dev.troupe.apiserver.http.Body;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;

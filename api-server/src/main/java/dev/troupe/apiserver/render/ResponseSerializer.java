@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.render;
 
-import dev.troupe.apiserver.http.Body;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
 
 /** Serializes objects in the format that a client requests. All results are JSON in UTF-8. */

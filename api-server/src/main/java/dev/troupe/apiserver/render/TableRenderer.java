@@ -3,10 +3,10 @@ package dev.troupe.apiserver.render;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.http.Body;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.table.TableColumn;
 import dev.troupe.apiserver.table.TablePrinter;
+import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.InstantSource;
 

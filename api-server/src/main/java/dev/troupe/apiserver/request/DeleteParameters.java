@@ -5,7 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldValidation;
 import dev.troupe.api.codec.ObjectDecoder;
-import dev.troupe.apiserver.http.Query;
+import dev.troupe.httpserver.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.troupe.apiserver.request;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.apiserver.http.Query;
+import dev.troupe.httpserver.Query;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,8 @@ package dev.troupe.apiserver.request;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoDuration;
-import dev.troupe.apiserver.http.Query;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestInfo;
 import java.time.Duration;
 
 /** The {@code timeout} of a request: the time limit of the response, in Go's format for durations ({@code 1m30s}). */

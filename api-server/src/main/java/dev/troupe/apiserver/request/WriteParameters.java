@@ -3,7 +3,7 @@ package dev.troupe.apiserver.request;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldValidation;
-import dev.troupe.apiserver.http.Query;
+import dev.troupe.httpserver.Query;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
 import java.nio.charset.StandardCharsets;

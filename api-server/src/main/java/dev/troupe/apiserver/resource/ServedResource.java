@@ -6,6 +6,7 @@ import dev.troupe.api.format.BuiltInFormat;
 import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.api.schema.EmptyParts;
+import dev.troupe.conversion.Conversion;
 import java.util.List;
 
 /**

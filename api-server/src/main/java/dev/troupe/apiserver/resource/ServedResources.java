@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.resource;
 
-import dev.troupe.customresource.VersionOrder;
+import dev.troupe.customresource.definition.VersionOrder;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

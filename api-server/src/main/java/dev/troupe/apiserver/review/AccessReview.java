@@ -6,7 +6,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.authorization.Authorizer;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,11 +6,11 @@ import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.codec.ProtobufEncoder;
-import dev.troupe.apiserver.http.AcceptHeader;
-import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.verb.AnsweringVerb;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.apiserver.verb.Bodies;
+import dev.troupe.httpserver.AcceptHeader;
+import dev.troupe.httpserver.Answer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

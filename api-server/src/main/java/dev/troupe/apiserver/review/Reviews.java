@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.review;
 
-import dev.troupe.apiserver.security.Authorizer;
-import dev.troupe.apiserver.security.Tokens;
+import dev.troupe.authentication.Tokens;
+import dev.troupe.authorization.Authorizer;
 import java.util.List;
 
 /** All reviews. */

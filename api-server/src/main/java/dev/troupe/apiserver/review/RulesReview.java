@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.apiserver.security.Authorizer;
-import dev.troupe.apiserver.security.NodeAuthorizer;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.authorization.NodeAuthorizer;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.rbac.PolicyRule;
 

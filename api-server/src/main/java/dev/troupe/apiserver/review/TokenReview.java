@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.apiserver.security.Tokens;
+import dev.troupe.authentication.Tokens;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.Optional;
 

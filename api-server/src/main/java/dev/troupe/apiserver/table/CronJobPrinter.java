@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.render.SelectorText;
+import dev.troupe.api.select.SelectorText;
 import java.time.Instant;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.troupe.apiserver.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.render.SelectorText;
+import dev.troupe.api.select.SelectorText;
 import java.time.Instant;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.render.SelectorText;
+import dev.troupe.api.select.SelectorText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.troupe.apiserver.table;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Resources;
 import dev.troupe.api.format.CustomVersions;
-import dev.troupe.apiserver.render.SelectorText;
+import dev.troupe.api.select.SelectorText;
 import java.util.Map;
 
 /** The printers of all kinds. */

@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.verb;
 
-import dev.troupe.apiserver.http.Answer;
-import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestContext;
 import java.util.concurrent.CompletionStage;
 
 /** A verb with a single complete response. */

@@ -2,10 +2,10 @@ package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.apiserver.http.Query;
-import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.request.WriteParameters;
 import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;

@@ -8,7 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Warnings;
 import dev.troupe.api.codec.ObjectDecoder;
-import dev.troupe.apiserver.http.Answer;
+import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import java.util.List;

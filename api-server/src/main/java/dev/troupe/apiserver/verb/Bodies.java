@@ -5,7 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.ObjectDecoder;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.RequestInfo;
 
 /** Decodes bodies and checks that they match the path. */
 public final class Bodies {

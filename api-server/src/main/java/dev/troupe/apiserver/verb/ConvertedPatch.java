@@ -7,7 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Warnings;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.patch.Patches;
-import dev.troupe.apiserver.resource.Conversion;
+import dev.troupe.conversion.Conversion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;

@@ -2,9 +2,9 @@ package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.ListParameters;
+import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.concurrent.CompletionStage;
 

@@ -1,11 +1,11 @@
 package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.apiserver.http.Answer;
 import dev.troupe.apiserver.render.Page;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.ListParameters;
 import dev.troupe.apiserver.request.Selection;
+import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;

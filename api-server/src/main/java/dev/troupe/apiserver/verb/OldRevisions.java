@@ -1,8 +1,8 @@
 package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.request.RequestInfo;
-import dev.troupe.apiserver.security.Authorizer;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;

@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.codec.ObjectDecoder;
-import dev.troupe.apiserver.http.Answer;
+import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.verb;
 
-import dev.troupe.apiserver.http.RequestContext;
+import dev.troupe.httpserver.RequestContext;
 
 /** Serves one API verb. May throw {@link dev.troupe.api.ApiException}. */
 public interface Verb {

@@ -2,8 +2,8 @@ package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.apiserver.request.RequestInfo;
 import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.httpserver.RequestInfo;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.watch;
 
-import dev.troupe.apiserver.resource.Conversion;
+import dev.troupe.conversion.Conversion;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;

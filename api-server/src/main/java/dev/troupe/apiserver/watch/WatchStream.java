@@ -2,9 +2,9 @@ package dev.troupe.apiserver.watch;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.http.EventLoop;
-import dev.troupe.apiserver.http.RequestContext;
 import dev.troupe.apiserver.render.ResponseSerializer;
+import dev.troupe.httpserver.EventLoop;
+import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;

@@ -1,8 +1,8 @@
 package dev.troupe.apiserver.watch;
 
-import dev.troupe.apiserver.http.RequestContext;
-import dev.troupe.apiserver.stream.WebSockets;
 import dev.troupe.httpproxy.TcpKeepAlive;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.kubeletapi.stream.WebSockets;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;

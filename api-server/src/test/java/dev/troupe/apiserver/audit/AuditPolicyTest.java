@@ -3,8 +3,8 @@ package dev.troupe.apiserver.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.apiserver.audit.AuditPolicy.Decision;
-import dev.troupe.apiserver.http.Query;
-import dev.troupe.apiserver.request.RequestInfo;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.apiserver.resource.Conversion;
+import dev.troupe.conversion.Conversion;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;

@@ -1,9 +1,9 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.protocol.file.FileTrees;
-import dev.troupe.protocol.file.MountPoint;
-import dev.troupe.protocol.process.ProcessExit;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.file.MountPoint;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

@@ -1,7 +1,7 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

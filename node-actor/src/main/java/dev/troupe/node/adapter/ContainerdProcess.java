@@ -1,10 +1,10 @@
 package dev.troupe.node.adapter;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.file.ProcessLog;
-import dev.troupe.protocol.process.ElasticDeadline;
-import dev.troupe.protocol.process.ProcessExit;
-import dev.troupe.protocol.process.Programs;
+import dev.troupe.host.file.ProcessLog;
+import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.host.process.Programs;
 import dev.troupe.protocol.time.BackOff;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package dev.troupe.node.adapter;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

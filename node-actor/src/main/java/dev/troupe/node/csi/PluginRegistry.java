@@ -1,13 +1,13 @@
 package dev.troupe.node.csi;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.node.adapter.UnixSocketChannel;
 import dev.troupe.node.csi.proto.InfoRequest;
 import dev.troupe.node.csi.proto.PluginInfo;
 import dev.troupe.node.csi.proto.RegistrationGrpc;
 import dev.troupe.node.csi.proto.RegistrationStatus;
 import dev.troupe.protocol.time.BackOff;
-import dev.troupe.protocol.volume.KubeletPaths;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import io.grpc.StatusRuntimeException;

@@ -1,9 +1,9 @@
 package dev.troupe.node.log;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.plan.CollectorPaths;
-import dev.troupe.node.plan.Labels;
-import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.config.CollectorPaths;
+import dev.troupe.node.plan.config.Labels;
+import dev.troupe.node.plan.config.PodPaths;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -1,7 +1,7 @@
 package dev.troupe.node.log;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.plan.CollectorPaths;
+import dev.troupe.node.plan.config.CollectorPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;

@@ -1,8 +1,8 @@
 package dev.troupe.node.log;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.node.plan.CollectorPaths;
-import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.config.CollectorPaths;
+import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.protocol.node.NodeAccess.LogEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;

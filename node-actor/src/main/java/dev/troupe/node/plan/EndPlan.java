@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Plans the end of a pod: ordinary containers first, then sidecars from the last to the first, then the sandbox and the
  * volumes. If the pod is to be deleted, everything else of it follows.
  */
-final class EndPlan {
+public final class EndPlan {
     private EndPlan() {}
 
-    static Plan plan(
+    public static Plan plan(
             @Nullable Pod pod,
             ObservedPodState observed,
             PodWorkerState memory,

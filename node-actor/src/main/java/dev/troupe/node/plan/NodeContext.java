@@ -1,5 +1,9 @@
 package dev.troupe.node.plan;
 
+import dev.troupe.node.plan.config.Confinement;
+import dev.troupe.node.plan.config.DnsPlan;
+import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.node.NodeFeatures;
 import dev.troupe.node.port.DnsConfig;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.troupe.node.plan;
 
+import dev.troupe.node.plan.config.ContainerHash;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

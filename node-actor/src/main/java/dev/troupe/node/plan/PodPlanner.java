@@ -1,5 +1,6 @@
 package dev.troupe.node.plan;
 
+import dev.troupe.node.plan.node.ShutdownPlan;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

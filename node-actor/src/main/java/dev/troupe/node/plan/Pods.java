@@ -1,6 +1,7 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.api.SystemPriorities;
+import dev.troupe.node.plan.image.ImageVolumes;
 import dev.troupe.protocol.time.DurationLimits;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -32,7 +33,7 @@ public final class Pods {
     }
 
     /** The containers that run as long as the pod does: sidecars and ordinary ones. */
-    static List<Container> lasting(Pod pod) {
+    public static List<Container> lasting(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getInitContainers().stream().filter(Pods::isSidecar),
                         pod.getSpec().getContainers().stream())
@@ -141,7 +142,7 @@ public final class Pods {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    static int priority(Pod pod) {
+    public static int priority(Pod pod) {
         Integer priority = pod.getSpec().getPriority();
         return priority == null ? 0 : priority;
     }

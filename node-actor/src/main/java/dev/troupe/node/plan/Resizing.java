@@ -1,6 +1,9 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.node.plan.ObservedPodState.Instance;
+import dev.troupe.node.plan.config.CgroupPlan;
+import dev.troupe.node.plan.config.Quantities;
+import dev.troupe.node.plan.node.PodAdmission;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -108,7 +111,7 @@ public final class Resizing {
     }
 
     /** The pod-level resources that the pod has; null for none. */
-    static @Nullable ResourceRequirements ofPod(Pod pod, PodWorkerState memory) {
+    public static @Nullable ResourceRequirements ofPod(Pod pod, PodWorkerState memory) {
         PodWorkerState.Given given = memory.given().get(WHOLE);
         return given == null ? known(pod) : given.resources();
     }
@@ -124,7 +127,8 @@ public final class Resizing {
     }
 
     /** The resources of an instance: from the agent's memory or, after its restart, from the pod's status. */
-    static @Nullable ResourceRequirements of(Pod pod, Container container, Instance instance, PodWorkerState memory) {
+    public static @Nullable ResourceRequirements of(
+            Pod pod, Container container, Instance instance, PodWorkerState memory) {
         PodWorkerState.Given given = memory.given().get(container.getName());
         if (given != null && given.instanceId().equals(instance.id())) {
             return given.resources();
@@ -151,7 +155,7 @@ public final class Resizing {
     }
 
     /** Whether the pod or any running container has other resources than it should have. */
-    static boolean isUnderWay(Pod pod, ObservedPodState observed, PodWorkerState memory) {
+    public static boolean isUnderWay(Pod pod, ObservedPodState observed, PodWorkerState memory) {
         return isWholeDue(pod, observed, memory)
                 || containers(pod).stream()
                         .anyMatch(container -> observed.latest(container.getName())

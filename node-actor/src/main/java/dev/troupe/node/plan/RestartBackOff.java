@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** When a container may start, and with which restart count. */
-final class RestartBackOff {
+public final class RestartBackOff {
     private RestartBackOff() {}
 
     /** The time before which the container must not start; null if it may start now. */
@@ -25,7 +25,7 @@ final class RestartBackOff {
     }
 
     /** When the container's crash loop back-off ends; null if there is none. */
-    static @Nullable Instant crashLoopUntil(
+    public static @Nullable Instant crashLoopUntil(
             Pod pod, Container container, ObservedPodState observed, PodWorkerState memory, Instant now) {
         Instance last = observed.latest(container.getName()).orElse(null);
         if (last == null || !last.exited() || !Pods.restarts(pod, container, last.exitCode())) {

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.node.plan.ObservedPodState.Instance;
+import dev.troupe.node.plan.status.ContainerStatuses;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;

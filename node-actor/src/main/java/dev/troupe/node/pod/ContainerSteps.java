@@ -1,16 +1,16 @@
 package dev.troupe.node.pod;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.plan.ConfigFailure;
-import dev.troupe.node.plan.ContainerPlan;
-import dev.troupe.node.plan.HostsFile;
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.Pods;
-import dev.troupe.node.plan.SandboxPlan;
-import dev.troupe.node.plan.SubPaths;
+import dev.troupe.node.plan.config.ConfigFailure;
+import dev.troupe.node.plan.config.ContainerPlan;
+import dev.troupe.node.plan.config.HostsFile;
+import dev.troupe.node.plan.config.SandboxPlan;
+import dev.troupe.node.plan.config.SubPaths;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ContainerRuntime;

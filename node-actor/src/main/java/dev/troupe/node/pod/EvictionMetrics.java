@@ -1,6 +1,6 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.EvictionRanking;
+import dev.troupe.node.plan.eviction.EvictionRanking;
 import io.prometheus.metrics.core.metrics.Gauge;
 import java.util.Map;
 

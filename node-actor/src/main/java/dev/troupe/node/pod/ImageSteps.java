@@ -2,9 +2,9 @@ package dev.troupe.node.pod;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoDuration;
-import dev.troupe.node.plan.ImageNames;
-import dev.troupe.node.plan.PullCredential;
-import dev.troupe.node.plan.PullSecrets;
+import dev.troupe.node.plan.image.ImageNames;
+import dev.troupe.node.plan.image.PullCredential;
+import dev.troupe.node.plan.image.PullSecrets;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ImageFacts;

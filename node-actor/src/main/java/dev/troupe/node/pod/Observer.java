@@ -1,8 +1,8 @@
 package dev.troupe.node.pod;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.plan.Labels;
 import dev.troupe.node.plan.ObservedPodState;
+import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerState;

@@ -1,6 +1,6 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.OomVictims;
+import dev.troupe.node.plan.eviction.OomVictims;
 import dev.troupe.node.port.LinuxResources;
 import java.io.IOException;
 import java.io.UncheckedIOException;

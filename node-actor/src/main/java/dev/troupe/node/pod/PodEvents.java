@@ -1,7 +1,7 @@
 package dev.troupe.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.node.plan.ImageVolumes;
+import dev.troupe.node.plan.image.ImageVolumes;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.object.StoredObject;
 import io.fabric8.kubernetes.api.model.Pod;

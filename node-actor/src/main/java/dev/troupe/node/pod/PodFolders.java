@@ -1,11 +1,11 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogMountPoints;
-import dev.troupe.node.plan.CollectorPaths;
-import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.config.CollectorPaths;
+import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.port.ContainerConfig;
-import dev.troupe.protocol.file.FileTrees;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.PodStatusPlan;
 import dev.troupe.node.plan.Resizing;
+import dev.troupe.node.plan.status.PodStatusPlan;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.probe.Prober;
 import dev.troupe.protocol.controller.EventRecorder;

@@ -1,6 +1,6 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.CgroupPlan;
+import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.node.usage.ControlGroupReader;
 import java.io.IOException;
 import java.nio.file.Files;

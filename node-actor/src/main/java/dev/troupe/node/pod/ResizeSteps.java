@@ -1,13 +1,13 @@
 package dev.troupe.node.pod;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.plan.CgroupPlan;
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.Resizing;
+import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.LinuxResources;
 import io.fabric8.kubernetes.api.model.Container;

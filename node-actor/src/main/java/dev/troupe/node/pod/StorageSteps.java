@@ -1,11 +1,11 @@
 package dev.troupe.node.pod;
 
 import dev.troupe.node.disk.DiskUsage;
-import dev.troupe.node.plan.LocalStorage;
 import dev.troupe.node.plan.ObservedPodState;
-import dev.troupe.node.plan.PodPaths;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.eviction.LocalStorage;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerStats;
 import io.fabric8.kubernetes.api.model.Container;

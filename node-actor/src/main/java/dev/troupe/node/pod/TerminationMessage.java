@@ -1,6 +1,6 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.Labels;
+import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.port.ContainerStatus;
 import java.nio.file.Path;
 import java.util.List;

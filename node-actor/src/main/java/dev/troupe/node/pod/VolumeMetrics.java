@@ -1,8 +1,8 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.host.file.MountPoint;
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
-import dev.troupe.protocol.file.MountPoint;
 import dev.troupe.protocol.volume.PodClaims;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;

@@ -1,7 +1,7 @@
 package dev.troupe.node.remote;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

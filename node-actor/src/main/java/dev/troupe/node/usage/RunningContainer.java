@@ -3,7 +3,7 @@ package dev.troupe.node.usage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
-import dev.troupe.node.plan.CgroupPlan;
+import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.troupe.node.usage;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
 import dev.troupe.node.NodeAgentSettings;
-import dev.troupe.node.plan.SandboxPlan;
+import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerStats;

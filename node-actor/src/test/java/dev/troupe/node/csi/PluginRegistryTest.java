@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.node.csi.proto.InfoRequest;
 import dev.troupe.node.csi.proto.NodeGetCapabilitiesRequest;
 import dev.troupe.node.csi.proto.NodeGetCapabilitiesResponse;
@@ -19,7 +20,6 @@ import dev.troupe.node.csi.proto.RegistrationStatus;
 import dev.troupe.node.csi.proto.RegistrationStatusResponse;
 import dev.troupe.node.csi.proto.Topology;
 import dev.troupe.node.csi.proto.VolumeCapability.AccessMode;
-import dev.troupe.protocol.volume.KubeletPaths;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiVolume;
 import io.grpc.Server;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.node.plan.CollectorPaths;
-import dev.troupe.node.plan.Labels;
-import dev.troupe.node.plan.PodPaths;
+import dev.troupe.node.plan.config.CollectorPaths;
+import dev.troupe.node.plan.config.Labels;
+import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.port.Mount;
 import dev.troupe.protocol.node.NodeAccess.LogEntry;
 import java.io.IOException;

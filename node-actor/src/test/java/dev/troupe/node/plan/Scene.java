@@ -6,6 +6,8 @@ import dev.troupe.api.Json;
 import dev.troupe.node.plan.ObservedPodState.Instance;
 import dev.troupe.node.plan.ObservedPodState.Phase;
 import dev.troupe.node.plan.ObservedPodState.Sandbox;
+import dev.troupe.node.plan.config.ContainerHash;
+import dev.troupe.node.plan.status.PodStatusPlan;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -20,18 +22,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A pod, its state in the runtime and the agent's memory of it, set up by a test. */
-final class Scene {
-    static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+public final class Scene {
+    public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
     static final String UID = "uid-1";
 
-    final ObjectNode tree;
+    public final ObjectNode tree;
     final List<Sandbox> sandboxes = new ArrayList<>();
-    final List<Instance> instances = new ArrayList<>();
-    final Set<String> inFlight = new HashSet<>();
-    final Map<String, BackOffEntry> restarts = new HashMap<>();
-    final Map<String, PodWorkerState.ImageState> images = new HashMap<>();
+    public final List<Instance> instances = new ArrayList<>();
+    public final Set<String> inFlight = new HashSet<>();
+    public final Map<String, BackOffEntry> restarts = new HashMap<>();
+    public final Map<String, PodWorkerState.ImageState> images = new HashMap<>();
     final Map<String, PodWorkerState.StartFailure> startFailures = new HashMap<>();
-    final Map<String, PodWorkerState.Verdict> verdicts = new HashMap<>();
+    public final Map<String, PodWorkerState.Verdict> verdicts = new HashMap<>();
     final Map<String, PodWorkerState.Retry> failures = new HashMap<>();
     final Set<String> stoppedSandboxes = new HashSet<>();
     PodWorkerState.VolumeState volumes = PodWorkerState.VolumeState.MOUNTED;
@@ -40,7 +42,7 @@ final class Scene {
     Instant terminatingSince;
 
     PodWorkerState.@Nullable Rejection rejection;
-    PodWorkerState.@Nullable Ended ended;
+    public PodWorkerState.@Nullable Ended ended;
     final Map<String, PodWorkerState.Given> given = new HashMap<>();
     PodWorkerState.@Nullable Unmet unmet;
 
@@ -48,12 +50,12 @@ final class Scene {
     String resizeFailure;
 
     boolean cleaned;
-    Instant now = NOW;
+    public Instant now = NOW;
 
     /**
      * @param spec fields of the pod's spec as JSON, without braces; the default container is {@code main}
      */
-    Scene(String spec) {
+    public Scene(String spec) {
         tree = (ObjectNode) Json.read("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"name\":\"web\","
                 + "\"namespace\":\"default\",\"uid\":\"" + UID + "\",\"generation\":1},\"spec\":{" + spec
                 + "},\"status\":{}}");
@@ -63,16 +65,16 @@ final class Scene {
         }
     }
 
-    static Scene pod() {
+    public static Scene pod() {
         return new Scene("");
     }
 
     /** A pod whose sandbox and volumes are ready. */
-    static Scene ready(String spec) {
+    public static Scene ready(String spec) {
         return new Scene(spec).sandbox(0, true);
     }
 
-    Scene with(Consumer<Scene> change) {
+    public Scene with(Consumer<Scene> change) {
         change.accept(this);
         return this;
     }
@@ -87,11 +89,11 @@ final class Scene {
         return this;
     }
 
-    Scene running(String container, int attempt) {
+    public Scene running(String container, int attempt) {
         return instance(container, attempt, Phase.RUNNING, 0, "", NOW.minusSeconds(60), null);
     }
 
-    Scene exited(String container, int attempt, int exitCode, Duration ago) {
+    public Scene exited(String container, int attempt, int exitCode, Duration ago) {
         String reason = exitCode == 0 ? "Completed" : "Error";
         return instance(container, attempt, Phase.EXITED, exitCode, reason, NOW.minusSeconds(60), NOW.minus(ago));
     }
@@ -124,7 +126,7 @@ final class Scene {
         return this;
     }
 
-    Scene deleted(long graceSeconds, Instant since) {
+    public Scene deleted(long graceSeconds, Instant since) {
         ((ObjectNode) tree.get("metadata"))
                 .put("deletionTimestamp", since.plusSeconds(graceSeconds).toString())
                 .put("deletionGracePeriodSeconds", graceSeconds);
@@ -132,16 +134,16 @@ final class Scene {
         return this;
     }
 
-    Scene status(String json) {
+    public Scene status(String json) {
         tree.set("status", Json.read(json));
         return this;
     }
 
-    Pod typed() {
+    public Pod typed() {
         return Json.as(tree, Pod.class);
     }
 
-    Container container(String name) {
+    public Container container(String name) {
         return Pods.container(typed(), name).orElseThrow();
     }
 
@@ -181,7 +183,7 @@ final class Scene {
         return PodPlanner.plan(null, observed(), memory(), 30, now);
     }
 
-    ObjectNode status() {
+    public ObjectNode status() {
         return PodStatusPlan.status(
                 typed(),
                 tree.get("status"),
@@ -192,7 +194,7 @@ final class Scene {
     }
 
     /** A condition of {@link #status()}. */
-    static JsonNode condition(JsonNode status, String type) {
+    public static JsonNode condition(JsonNode status, String type) {
         for (JsonNode condition : status.path("conditions")) {
             if (Json.text(condition, "type").equals(type)) {
                 return condition;

@@ -2,7 +2,7 @@ package dev.troupe.node.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.node.plan.OomVictims;
+import dev.troupe.node.plan.eviction.OomVictims;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

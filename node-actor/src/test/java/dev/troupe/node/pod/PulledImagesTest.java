@@ -2,9 +2,9 @@ package dev.troupe.node.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.node.plan.ImageVerification;
-import dev.troupe.node.plan.ImageVerification.Policy;
-import dev.troupe.node.plan.PullCredential;
+import dev.troupe.node.plan.image.ImageVerification;
+import dev.troupe.node.plan.image.ImageVerification.Policy;
+import dev.troupe.node.plan.image.PullCredential;
 import dev.troupe.node.port.RegistryAuth;
 import java.nio.file.Path;
 import java.util.List;

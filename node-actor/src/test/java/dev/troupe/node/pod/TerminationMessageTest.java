@@ -2,7 +2,7 @@ package dev.troupe.node.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.node.plan.Labels;
+import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerStatus;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.troupe.node.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.protocol.file.MountPoint;
+import dev.troupe.host.file.MountPoint;
 import dev.troupe.testkit.Metrics;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -1,8 +1,8 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

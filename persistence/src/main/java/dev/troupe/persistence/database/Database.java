@@ -3,7 +3,7 @@ package dev.troupe.persistence.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.process.ElasticDeadline;
+import dev.troupe.host.process.ElasticDeadline;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

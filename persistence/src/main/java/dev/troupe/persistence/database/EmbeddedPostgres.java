@@ -1,11 +1,11 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.file.ProcessLog;
-import dev.troupe.protocol.process.ElasticDeadline;
-import dev.troupe.protocol.process.ProcessExit;
-import dev.troupe.protocol.process.Programs;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.ProcessLog;
+import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.host.process.Programs;
 import dev.troupe.protocol.time.BackOff;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.troupe.persistence.database;
 
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.troupe.persistence.database;
 
-import dev.troupe.protocol.process.ProcessExit;
+import dev.troupe.host.process.ProcessExit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

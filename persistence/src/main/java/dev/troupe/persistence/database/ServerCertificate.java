@@ -1,7 +1,7 @@
 package dev.troupe.persistence.database;
 
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.process.Programs;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.persistence.support.TestDatabase;
-import dev.troupe.protocol.process.Subprocess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

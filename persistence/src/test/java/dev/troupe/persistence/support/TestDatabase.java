@@ -1,9 +1,9 @@
 package dev.troupe.persistence.support;
 
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.database.EmbeddedSettings;
-import dev.troupe.protocol.file.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.Reconciler;
-import dev.troupe.customresource.ApiApproval;
+import dev.troupe.customresource.definition.ApiApproval;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
-import dev.troupe.customresource.Definitions;
+import dev.troupe.customresource.definition.Definitions;
 import dev.troupe.resource.plan.ResourceStrategy;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.troupe.service.adapter;
 
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.port.BalancerLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;

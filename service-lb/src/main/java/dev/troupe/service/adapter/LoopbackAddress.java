@@ -1,6 +1,6 @@
 package dev.troupe.service.adapter;
 
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 
 /** Addresses that every node has for itself, such as that of the cluster's DNS. Blocking. */

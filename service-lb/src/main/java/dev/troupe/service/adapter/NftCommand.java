@@ -1,6 +1,6 @@
 package dev.troupe.service.adapter;
 
-import dev.troupe.protocol.network.Nftables;
+import dev.troupe.host.network.Nftables;
 import dev.troupe.service.port.PacketFilter;
 import java.io.IOException;
 import java.util.List;

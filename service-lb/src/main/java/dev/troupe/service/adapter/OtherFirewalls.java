@@ -1,7 +1,7 @@
 package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.plan.FirewallExceptions;
 import dev.troupe.service.plan.FirewallExceptions.Rule;
 import dev.troupe.service.plan.Firewalls;

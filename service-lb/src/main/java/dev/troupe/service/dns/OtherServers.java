@@ -1,7 +1,7 @@
 package dev.troupe.service.dns;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.network.ResolvConf;
+import dev.troupe.host.network.ResolvConf;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.troupe.service.dns;
 
-import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

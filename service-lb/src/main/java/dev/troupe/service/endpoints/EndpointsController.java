@@ -13,6 +13,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.Place;
@@ -38,7 +39,6 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
     private static final ResourceKey API = new ResourceKey(Resources.SERVICES, "default", "kubernetes");
     private static final Set<String> OURS = Set.of(EndpointsPlan.MANAGER, EndpointsPlan.MIRRORER);
     private static final String SKIP_LABEL = "endpointslice.kubernetes.io/skip-mirror";
-    private static final String CONTROL_LABEL = "node-role.kubernetes.io/control-plane";
     private static final List<FeedFilter> WATCHED = Stream.of(
                     Resources.SERVICES, Resources.PODS, Resources.NODES, Resources.ENDPOINTS, Resources.ENDPOINT_SLICES)
             .map(FeedFilter::of)
@@ -83,7 +83,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
                 }
             }
             case Resources.NODES -> {
-                if (object.header().labels().containsKey(CONTROL_LABEL)) {
+                if (object.header().labels().containsKey(NodeKeys.CONTROL_LABEL)) {
                     queue.accept(API);
                 }
                 StoredObject before = change.previous();
@@ -241,7 +241,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         Set<String> addresses = new TreeSet<>();
         for (StoredObject node : parts.feed()
                 .list(FeedFilter.of(Resources.NODES)
-                        .matching(n -> n.header().labels().containsKey(CONTROL_LABEL)))
+                        .matching(n -> n.header().labels().containsKey(NodeKeys.CONTROL_LABEL)))
                 .objects()) {
             boolean serves = serving.test(node.tree());
             for (JsonNode address : node.tree().path("status").path("addresses")) {

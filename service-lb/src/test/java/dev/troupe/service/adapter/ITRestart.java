@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.protocol.network.Nftables;
+import dev.troupe.host.network.Nftables;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.plan.ServicePort;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.network.Nftables;
+import dev.troupe.host.network.Nftables;
 import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.plan.DnsFailoverScript;

@@ -4,8 +4,8 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import dev.troupe.protocol.file.MountPoint;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.file.MountPoint;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;

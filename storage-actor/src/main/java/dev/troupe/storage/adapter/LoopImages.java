@@ -1,6 +1,6 @@
 package dev.troupe.storage.adapter;
 
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.port.VolumeImages;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -5,7 +5,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
-import dev.troupe.protocol.file.DurableFiles;
+import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.storage.plan.PersistentVolumeSource;
 import dev.troupe.storage.plan.VolumeSpec;

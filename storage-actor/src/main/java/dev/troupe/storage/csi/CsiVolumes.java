@@ -3,7 +3,7 @@ package dev.troupe.storage.csi;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.volume.KubeletPaths;
+import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiDriver.Ability;
 import dev.troupe.protocol.volume.csi.CsiDrivers;

@@ -2,8 +2,8 @@ package dev.troupe.storage.csi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.file.FileTrees;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package dev.troupe.storage.csi;
 
-import dev.troupe.protocol.volume.KubeletPaths;
+import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.storage.csi.VolumeRecord.Progress;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.troupe.storage.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.protocol.file.MountPoint;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.file.MountPoint;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.troupe.storage.binder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

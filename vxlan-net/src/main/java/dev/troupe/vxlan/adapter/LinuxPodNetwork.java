@@ -1,7 +1,7 @@
 package dev.troupe.vxlan.adapter;
 
-import dev.troupe.protocol.file.DurableFiles;
-import dev.troupe.protocol.process.Subprocess;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.StaleReservations;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.workload.plan.DeploymentFacts;
+import dev.troupe.workload.deployment.plan.DeploymentFacts;
 import dev.troupe.workload.revision.plan.RevisionOwner;
 
 /**

@@ -1,0 +1,35 @@
+package dev.troupe.admission.dynamic;
+
+import dev.troupe.admission.AuditAnnotations;
+import dev.troupe.protocol.object.WriteRequest;
+import java.util.List;
+
+/** Admission of connections, which write no object: exec, attach, port forwarding and proxies. */
+public final class ConnectAdmission {
+    private final HookTable hooks;
+    private final AuditAnnotations audit;
+
+    public ConnectAdmission(HookTable hooks, AuditAnnotations audit) {
+        this.hooks = hooks;
+        this.audit = audit;
+    }
+
+    /** The webhooks and policies that concern connections to this subresource. */
+    public HookTable.Selection select(String resource, String subresource) {
+        return hooks.select(resource, subresource, AdmissionOperation.CONNECT);
+    }
+
+    /**
+     * Returns the warnings for the client.
+     *
+     * @throws dev.troupe.api.ApiException if the connection is refused
+     */
+    public List<String> check(AdmissionAttributes request, HookTable.Selection selected, WriteRequest identity) {
+        AdmissionWarnings findings = new AdmissionWarnings(audit, identity, new TimeLeft(TimeLimit.LONGEST, null));
+        for (int i = 0; i < selected.mutating().size(); i++) {
+            selected.mutating().get(i).mutate(request, "round_0_index_" + i, findings);
+        }
+        ValidatingAdmission.ask(selected.validating(), request, findings);
+        return findings.warnings();
+    }
+}

@@ -1,0 +1,14 @@
+package dev.troupe.admission.dynamic;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.protocol.object.WriteRequest;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write as webhooks and policies see it.
+ *
+ * @param attributes what they see
+ * @param admitted the request to send after they have decided, for the object that they have changed; for null as it is
+ */
+record Subject(AdmissionAttributes attributes, Function<@Nullable ObjectNode, WriteRequest> admitted) {}

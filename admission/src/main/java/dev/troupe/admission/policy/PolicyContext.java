@@ -1,0 +1,27 @@
+package dev.troupe.admission.policy;
+
+import dev.troupe.admission.dynamic.ExpressionInputs;
+import dev.troupe.admission.dynamic.ResourceType;
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Kinds;
+import dev.troupe.api.schema.Schema;
+import dev.troupe.api.schema.Schemas;
+import dev.troupe.conversion.Conversions;
+import dev.troupe.protocol.feed.ChangeFeed;
+import org.jspecify.annotations.Nullable;
+
+/** What all policies need to evaluate their expressions. */
+record PolicyContext(ExpressionInputs inputs, Parameters parameters, Kinds kinds) {
+    static PolicyContext of(ExpressionInputs inputs, ChangeFeed feed, Kinds kinds, Conversions conversions) {
+        return new PolicyContext(inputs, new Parameters(feed, kinds, conversions), kinds);
+    }
+
+    /** The schema of the objects of a type; null if there is none. */
+    @Nullable
+    Schema schema(ResourceType type) {
+        KindDefinition kind = kinds.find(type.key());
+        return kind != null && kind.custom() != null && type.kind().name().equals(kind.kind())
+                ? kind.custom().format(type.version()).schema()
+                : Schemas.builtIn().find(type.schema());
+    }
+}

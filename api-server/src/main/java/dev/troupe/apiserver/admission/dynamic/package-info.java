@@ -1,5 +1,0 @@
-/** Admission by webhooks and policies: which of them concern a write, and what they see and change. */
-@NullMarked
-package dev.troupe.apiserver.admission.dynamic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks and defaults that are applied to an object before it reaches its entity, one class per rule. */
-@NullMarked
-package dev.troupe.apiserver.admission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Admission policies: rules for writes, as expressions in the API. */
-@NullMarked
-package dev.troupe.apiserver.admission.policy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,128 @@
+package dev.troupe.apiserver.resourcemetrics;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Kinds;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.apiserver.render.Page;
+import dev.troupe.apiserver.render.ResponseSerializer;
+import dev.troupe.apiserver.request.Selection;
+import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.apiserver.verb.AnsweringVerb;
+import dev.troupe.apiserver.verb.ApiRequest;
+import dev.troupe.apiserver.verb.VerbDependencies;
+import dev.troupe.conversion.Conversion;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.protocol.metrics.NodeUsage;
+import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.object.StoredObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/**
+ * Serves the usage of nodes or pods, as metrics-server does. Nothing is stored; each request asks the nodes. Names and
+ * selectors are those of the measured objects.
+ *
+ * @see <a href="https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/">Resource metrics
+ *     pipeline</a>
+ */
+public final class MetricsVerb implements AnsweringVerb {
+    private static final String GROUP = "metrics.k8s.io";
+    private static final String VERSION = "v1beta1";
+
+    private final VerbDependencies services;
+    private final ResourceMetrics metrics;
+    private final ServedResource measured;
+
+    /** @param kind {@link #ofNodes} or {@link #ofPods} */
+    public MetricsVerb(VerbDependencies services, ResourceMetrics metrics, KindDefinition kind) {
+        this.services = services;
+        this.metrics = metrics;
+        KindDefinition object = Kinds.builtIn().get(kind.plural());
+        this.measured = new ServedResource(
+                object, object.group(), object.version(), object.schema(), Conversion.NONE, List.of());
+    }
+
+    /** The kind of nodes' usage, which can only be read. */
+    public static KindDefinition ofNodes() {
+        return kind("NodeMetrics", Resources.NODES, false);
+    }
+
+    /** The kind of pods' usage, which can only be read. */
+    public static KindDefinition ofPods() {
+        return kind("PodMetrics", Resources.PODS, true);
+    }
+
+    private static KindDefinition kind(String kind, String plural, boolean namespaced) {
+        return new KindDefinition(
+                GROUP,
+                VERSION,
+                kind,
+                plural,
+                "",
+                List.of(),
+                List.of(),
+                namespaced,
+                "io.k8s.metrics.pkg.apis.metrics.v1beta1." + kind,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    @Override
+    public CompletionStage<Answer> answer(ApiRequest request) {
+        ResponseSerializer renderer = services.renderers()
+                .choose(request.resource(), request.headers().accept(), request.query());
+        Selection selection = Selection.of(request.info(), measured, request.query());
+        List<StoredObject> objects = services.feed().list(selection.place()).objects();
+        String name = request.info().name();
+        if (!name.isEmpty() && objects.isEmpty()) {
+            throw ApiException.notFound(measured.key(request.info().namespace(), name));
+        }
+        return metrics.of(nodes(objects))
+                .thenApply(usages -> usages(request.resource().kind(), objects, usages))
+                .thenApply(items -> {
+                    if (name.isEmpty()) {
+                        return Answer.json(200, renderer.list(new Page(0, items, "", null)));
+                    }
+                    return items.stream()
+                            .findFirst()
+                            .map(item -> Answer.json(200, renderer.object(item)))
+                            .orElseThrow(() -> unknown(objects.getFirst().key()));
+                });
+    }
+
+    private boolean measuresPods() {
+        return measured.kind().resource().equals(Resources.PODS);
+    }
+
+    private Set<String> nodes(List<StoredObject> objects) {
+        return objects.stream()
+                .map(object -> measuresPods()
+                        ? object.header().nodeName()
+                        : object.key().name())
+                .filter(node -> !node.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private List<StoredObject> usages(KindDefinition kind, List<StoredObject> objects, List<NodeUsage> nodes) {
+        UsageObjects usages = new UsageObjects(kind, nodes, services.clock().instant());
+        return objects.stream()
+                .map(object -> measuresPods() ? usages.pod(object) : usages.node(object))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** In metrics-server's words. */
+    private ApiException unknown(ResourceKey key) {
+        return ApiException.notFound(
+                measuresPods()
+                        ? new ResourceKey("podmetrics." + GROUP, key.namespace(), key.namespace() + '/' + key.name())
+                        : ResourceKey.clusterScoped("nodemetrics." + GROUP, key.name()));
+    }
+}

@@ -1,5 +1,0 @@
-/** Logs, and connections that are tunnelled to a container runtime. */
-@NullMarked
-package dev.troupe.apiserver.stream;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package dev.troupe.apiserver.admitting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.apiserver.ServerFixture;
+import java.net.http.HttpResponse;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Which claims may request more space. */
+final class ClaimExpansionTest {
+    private static ServerFixture server;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new ServerFixture();
+        for (String name : new String[] {"growing", "fixed"}) {
+            server.cluster.create((ObjectNode) Json.read("""
+                {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "%s"},
+                 "provisioner": "example.com/any", "allowVolumeExpansion": %s}""".formatted(name, name.equals("growing"))));
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static HttpResponse<String> grow(String storageClass, String phase, String size) throws Exception {
+        String name = ("of-" + storageClass + "-" + phase + "-" + size).toLowerCase(Locale.ROOT);
+        server.cluster.create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "%s"},
+             "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "%s",
+              "resources": {"requests": {"storage": "2Gi"}}}, "status": {"phase": "%s"}}""".formatted(name, storageClass, phase)));
+        return server.patch(
+                "/api/v1/namespaces/default/persistentvolumeclaims/" + name,
+                "application/merge-patch+json",
+                "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"" + size + "\"}}}}");
+    }
+
+    @Test
+    void theClassMustAllowIt() throws Exception {
+        assertThat(grow("growing", "Bound", "3Gi").statusCode()).isEqualTo(200);
+        assertThat(grow("fixed", "Bound", "1Gi").statusCode()).isEqualTo(200);
+        HttpResponse<String> refused = grow("fixed", "Bound", "3Gi");
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(Json.read(refused.body()).path("message").asText())
+                .isEqualTo(
+                        "persistentvolumeclaims \"of-fixed-bound-3gi\" is forbidden: only dynamically provisioned pvc can"
+                                + " be resized and the storageclass that provisions the pvc must support resize");
+        assertThat(grow("", "Bound", "3Gi").statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void theClaimMustBeBound() throws Exception {
+        assertThat(grow("growing", "Pending", "3Gi").body())
+                .contains("Only bound persistent volume claims can be expanded");
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.http;
-
-import org.jspecify.annotations.NullMarked;

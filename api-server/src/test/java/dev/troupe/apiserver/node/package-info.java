@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.oidc;
-
-import org.jspecify.annotations.NullMarked;

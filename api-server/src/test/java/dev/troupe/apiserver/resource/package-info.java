@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.resource;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.stream;
-
-import org.jspecify.annotations.NullMarked;

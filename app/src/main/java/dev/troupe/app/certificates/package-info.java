@@ -1,5 +1,0 @@
-/** Issues certificates to users. */
-@NullMarked
-package dev.troupe.app.certificates;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Makes a machine a node, with {@code troupe init} or {@code troupe join}, and reverts that. */
-@NullMarked
-package dev.troupe.app.join;
-
-import org.jspecify.annotations.NullMarked;

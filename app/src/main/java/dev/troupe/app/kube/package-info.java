@@ -1,5 +1,0 @@
-/** {@code troupe kube}: runs the pods of a manifest file on this machine, as {@code podman kube} does. */
-@NullMarked
-package dev.troupe.app.kube;
-
-import org.jspecify.annotations.NullMarked;

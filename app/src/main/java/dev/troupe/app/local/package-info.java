@@ -1,5 +1,0 @@
-/** A cluster on this machine: network namespaces, processes, and the files with their state. */
-@NullMarked
-package dev.troupe.app.local;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A control node's part in joining: which machines become nodes, their numbers, and the initial tokens. */
-@NullMarked
-package dev.troupe.app.nodejoin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps what users wrote from acting as commands to the terminal that shows it. */
-@NullMarked
-package dev.troupe.app.terminal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.app.hardening;
-
-import org.jspecify.annotations.NullMarked;

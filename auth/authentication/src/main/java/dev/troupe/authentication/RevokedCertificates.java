@@ -1,0 +1,55 @@
+package dev.troupe.authentication;
+
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
+import io.vertx.core.http.HttpConnection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Follows the cluster's {@link RevocationList}, and closes the connections of certificates that are added to it, so that
+ * their watches and streams end. Thread-safe.
+ */
+public final class RevokedCertificates {
+    /** Enough for the response to an administrator who revokes the certificate that the request used. */
+    private static final int GRACE_MILLIS = 500;
+
+    private final Map<HttpConnection, ClientCertificates.Certified> connections =
+            Collections.synchronizedMap(new WeakHashMap<>());
+    private volatile RevocationList list;
+
+    /** Reads the existing list and subscribes to changes. */
+    public RevokedCertificates(ChangeFeed feed) {
+        ChangeFeed.Listing existing = feed.list(RevocationList.filter());
+        list = RevocationList.of(existing.objects().stream().findFirst());
+        feed.subscribe(RevocationList.filter(), existing.revision(), this::changed);
+    }
+
+    private void changed(Change change) {
+        list = change.type() == Change.Type.DELETED
+                ? RevocationList.EMPTY
+                : RevocationList.of(change.object().tree());
+        List<HttpConnection> revoked = new ArrayList<>();
+        synchronized (connections) {
+            connections.forEach((connection, certified) -> {
+                if (contains(certified)) {
+                    revoked.add(connection);
+                }
+            });
+        }
+        revoked.forEach(connection -> connection.shutdown(GRACE_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    boolean contains(ClientCertificates.Certified certified) {
+        return list.contains(certified.certificate(), certified.caller().user());
+    }
+
+    /** Closes the connection when its certificate is revoked. */
+    void follow(HttpConnection connection, ClientCertificates.Certified certified) {
+        connections.put(connection, certified);
+    }
+}

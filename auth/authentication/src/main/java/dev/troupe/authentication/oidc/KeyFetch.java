@@ -1,0 +1,89 @@
+package dev.troupe.authentication.oidc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.jwk.AsymmetricJWK;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.pki.Egress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Fetches an issuer's public keys: its discovery document contains their address. */
+final class KeyFetch {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int MOST_BYTES = 1024 * 1024;
+    private static final int OK = 200;
+
+    private KeyFetch() {}
+
+    /**
+     * The current keys. Blocks, at most twice {@link #PATIENCE}.
+     *
+     * @throws IOException with the cause if the issuer does not answer, or not as expected
+     */
+    static List<JWK> keys(Issuer issuer, Egress egress) throws IOException, InterruptedException {
+        HttpClient client = egress.client(issuer.authorities())
+                .connectTimeout(PATIENCE)
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build();
+        try {
+            JsonNode discovery = Json.read(get(client, egress, issuer.discoveryUrl()));
+            String named = Json.text(discovery, "issuer");
+            if (!named.equals(issuer.url())) {
+                throw new IOException(issuer.discoveryUrl() + " is the document of another issuer: \"" + named + '"');
+            }
+            String address = Json.text(discovery, "jwks_uri");
+            if (!address.startsWith("https://")) {
+                throw new IOException(issuer.discoveryUrl() + " has no jwks_uri with https: \"" + address + '"');
+            }
+            List<JWK> keys = JWKSet.parse(get(client, egress, address)).getKeys().stream()
+                    .filter(AsymmetricJWK.class::isInstance)
+                    .filter(key -> key.getKeyUse() == null || key.getKeyUse().equals(KeyUse.SIGNATURE))
+                    .map(JWK::toPublicJWK)
+                    .toList();
+            if (keys.isEmpty()) {
+                throw new IOException(address + " contains no public key for signatures");
+            }
+            return keys;
+        } catch (UncheckedIOException | IllegalArgumentException | ParseException e) {
+            throw new IOException("cannot read the answer: " + Failures.text(e), e);
+        } finally {
+            client.shutdownNow();
+        }
+    }
+
+    private static String get(HttpClient client, Egress egress, String address)
+            throws IOException, InterruptedException {
+        URI url = URI.create(address);
+        HttpRequest request =
+                egress.request(url).header("Accept", "application/json").build();
+        CompletableFuture<HttpResponse<String>> sent =
+                client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MOST_BYTES));
+        try {
+            HttpResponse<String> response = sent.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            if (response.statusCode() != OK) {
+                throw new IOException(egress.describe(url) + " answers " + response.statusCode());
+            }
+            return response.body();
+        } catch (ExecutionException e) {
+            throw new IOException(egress.describe(url) + ": " + Failures.text(e), e);
+        } catch (TimeoutException e) {
+            throw new IOException(egress.describe(url) + " has not answered within " + PATIENCE.toSeconds() + " s", e);
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.authentication.oidc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package dev.troupe.authorization;
+
+import dev.troupe.httpserver.RequestInfo;
+import java.util.Set;
+
+/** The paths of the cluster's history, which need other rights than objects. */
+public final class HistoryPaths {
+    /** With which they all begin. */
+    public static final String PREFIX = "/troupe/";
+
+    private static final Set<String> FILTERED = Set.of("replay", "events", "diff", "extent");
+
+    private HistoryPaths() {}
+
+    /** Whether a path is one of them. */
+    public static boolean covers(String path) {
+        return path.startsWith(PREFIX);
+    }
+
+    /**
+     * Whether a request shows only the objects that the caller may read. The others show everything, or change the
+     * journal.
+     */
+    static boolean isFiltered(RequestInfo info) {
+        return info.verb().equals("get")
+                && covers(info.path())
+                && FILTERED.contains(info.path().substring(PREFIX.length()));
+    }
+}

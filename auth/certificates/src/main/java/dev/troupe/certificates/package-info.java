@@ -1,0 +1,5 @@
+/** Signs CertificateSigningRequests. */
+@NullMarked
+package dev.troupe.certificates;
+
+import org.jspecify.annotations.NullMarked;

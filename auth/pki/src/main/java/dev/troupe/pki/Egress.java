@@ -1,0 +1,119 @@
+package dev.troupe.pki;
+
+import dev.troupe.host.network.HttpProxy;
+import dev.troupe.host.network.ProxyRules;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** How calls leave the cluster: through the machine's proxies, and with trust in the machine's CAs. */
+public final class Egress {
+    private final ProxyRules proxies;
+    private final Map<String, String> environment;
+    private @Nullable X509TrustManager trust;
+
+    private static final class OfProcess {
+        static final Egress EGRESS = new Egress(ProxyRules.ofProcess(), System.getenv());
+    }
+
+    /** @param environment may name the files of CAs */
+    public Egress(ProxyRules proxies, Map<String, String> environment) {
+        this.proxies = proxies;
+        this.environment = environment;
+    }
+
+    /** By the environment of this process. */
+    public static Egress ofProcess() {
+        return OfProcess.EGRESS;
+    }
+
+    public ProxyRules proxies() {
+        return proxies;
+    }
+
+    /** Trusts the machine's CAs, which the first call reads. */
+    public synchronized X509TrustManager trust() {
+        if (trust == null) {
+            trust = trusting(SystemAuthorities.read(environment, Path.of("/")));
+        }
+        return trust;
+    }
+
+    /**
+     * A client for {@link #request}s.
+     *
+     * @param authorities the only CAs to trust; empty for the machine's
+     */
+    public HttpClient.Builder client(List<X509Certificate> authorities) {
+        return HttpClient.newBuilder()
+                .proxy(proxies)
+                .sslContext(context(authorities.isEmpty() ? trust() : trusting(authorities)));
+    }
+
+    /** A request with the {@link #proxyHeaders}. */
+    public HttpRequest.Builder request(URI url) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url);
+        proxyHeaders(url).forEach(request::header);
+        return request;
+    }
+
+    /** The password for the proxy of a URL, if it has one. The JDK's client sends this header only to proxies. */
+    public Map<String, String> proxyHeaders(URI url) {
+        return proxies.proxyFor(url)
+                .flatMap(HttpProxy::authorization)
+                .map(login -> Map.of("Proxy-Authorization", login))
+                .orElse(Map.of());
+    }
+
+    /** A URL for a message about a failed call, with its proxy. */
+    public String describe(URI url) {
+        return url
+                + proxies.proxyFor(url)
+                        .map(proxy -> " (through the proxy " + proxy + ')')
+                        .orElse("");
+    }
+
+    /** For clients without a certificate. */
+    public static SSLContext context(X509TrustManager trust) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has TLS", e);
+        }
+    }
+
+    private static X509TrustManager trusting(Collection<X509Certificate> authorities) {
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            for (X509Certificate authority : authorities) {
+                store.setCertificateEntry("ca-" + store.size(), authority);
+            }
+            return verifier(store);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("every JDK has key stores", e);
+        }
+    }
+
+    /** @param store null for that of the Java runtime */
+    static X509TrustManager verifier(@Nullable KeyStore store) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+}

@@ -1,0 +1,142 @@
+package dev.troupe.pki;
+
+import dev.troupe.api.codec.TextFile;
+import dev.troupe.host.file.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes the kubeconfig file, with which kubectl finds and authenticates to a cluster. */
+public final class Kubeconfig {
+    /** The user entry as {@link #text} and kubectl write it. */
+    private static final Pattern USER = Pattern.compile("client-certificate-data: *(\\S+)\\s+client-key-data: *(\\S+)");
+
+    private Kubeconfig() {}
+
+    /**
+     * @param cluster the cluster's name, also used for the context and user
+     * @param server the URL of the API, {@code https://host:port}
+     */
+    public static String text(String cluster, String server, Identity authority, Identity client) {
+        return text(cluster, cluster + "-admin", server, authority.certificate(), client);
+    }
+
+    /**
+     * For any user.
+     *
+     * @param cluster the cluster's name, which the context takes too
+     * @param server the URL of the API, {@code https://host:port}
+     */
+    public static String text(String cluster, String user, String server, X509Certificate authority, Identity client) {
+        return """
+            apiVersion: v1
+            kind: Config
+            clusters:
+            - name: %1$s
+              cluster:
+                server: %2$s
+                certificate-authority-data: %3$s
+            users:
+            - name: "%6$s"
+              user:
+                client-certificate-data: %4$s
+                client-key-data: %5$s
+            contexts:
+            - name: %1$s
+              context:
+                cluster: %1$s
+                user: "%6$s"
+            current-context: %1$s
+            preferences: {}
+            """.formatted(
+                        cluster,
+                        server,
+                        base64(Pem.certificate(authority)),
+                        base64(client.certificatePem()),
+                        base64(client.sec1KeyPem()),
+                        user.replace("\\", "\\\\").replace("\"", "\\\""));
+    }
+
+    /** Writes the file, readable only for its owner. */
+    public static void write(Path file, String cluster, String server, Pki pki) throws IOException {
+        DurableFiles.write(
+                file,
+                DurableFiles.Access.PRIVATE,
+                text(cluster, server, pki.authority().self(), pki.admin()));
+    }
+
+    /**
+     * Replaces an administrator certificate that is due with the current one, and rewrites an administrator's key that
+     * is in PKCS#8 as SEC 1. The rest of the file, and its owner, stay the same.
+     *
+     * @return whether the file has changed
+     */
+    public static boolean renew(Path file, Pki pki, Predicate<X509Certificate> isDue) throws IOException {
+        String text = TextFile.read(file);
+        Identity admin = pki.admin();
+        String renewed = USER.matcher(text).replaceAll(user -> Matcher.quoteReplacement(renewed(user, admin, isDue)));
+        if (renewed.equals(text)) {
+            return false;
+        }
+        Path target = file.toRealPath();
+        UserPrincipal owner = Files.getOwner(target);
+        DurableFiles.write(target, DurableFiles.Access.PRIVATE, renewed);
+        if (!Files.getOwner(target).equals(owner)) {
+            Files.setOwner(target, owner);
+        }
+        return true;
+    }
+
+    private static String renewed(MatchResult user, Identity admin, Predicate<X509Certificate> isDue) {
+        String certificate = user.group(1);
+        String key = user.group(2);
+        if (!isOurs(certificate, admin)) {
+            return user.group();
+        }
+        return isDue.test(certificate(certificate))
+                ? user.group()
+                        .replace(certificate, base64(admin.certificatePem()))
+                        .replace(key, base64(admin.sec1KeyPem()))
+                : user.group().replace(key, asSec1(certificate, key));
+    }
+
+    /** A key that Troupe cannot read is the user's own, and stays. */
+    private static String asSec1(String certificate, String key) {
+        try {
+            return base64(Identity.parse(decoded(certificate), decoded(key)).sec1KeyPem());
+        } catch (IllegalArgumentException foreign) {
+            return key;
+        }
+    }
+
+    /** Whether a certificate belongs to the same user and CA. */
+    private static boolean isOurs(String data, Identity admin) {
+        try {
+            X509Certificate shown = certificate(data);
+            return shown.getSubjectX500Principal().equals(admin.certificate().getSubjectX500Principal())
+                    && shown.getIssuerX500Principal().equals(admin.certificate().getIssuerX500Principal());
+        } catch (IllegalArgumentException unreadable) {
+            return false;
+        }
+    }
+
+    private static X509Certificate certificate(String data) {
+        return Pem.parseCertificate(decoded(data));
+    }
+
+    private static String decoded(String data) {
+        return new String(Base64.getDecoder().decode(data), StandardCharsets.US_ASCII);
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,5 +1,0 @@
-/** The faults for a cluster. */
-@NullMarked
-package dev.troupe.chaos.fault;
-
-import org.jspecify.annotations.NullMarked;

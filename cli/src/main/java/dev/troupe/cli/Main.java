@@ -1,0 +1,187 @@
+package dev.troupe.cli;
+
+import dev.troupe.api.Failures;
+import dev.troupe.cli.aotcache.TrainClientCommand;
+import dev.troupe.cli.aotcache.TrainCommand;
+import dev.troupe.cli.aotcache.TrainRunCommand;
+import dev.troupe.cli.command.BackupCommand;
+import dev.troupe.cli.command.ChaosCommand;
+import dev.troupe.cli.command.CheckCommand;
+import dev.troupe.cli.command.DiffCommand;
+import dev.troupe.cli.command.DownCommand;
+import dev.troupe.cli.command.ForkCommand;
+import dev.troupe.cli.command.HistoryCommand;
+import dev.troupe.cli.command.ImageCommand;
+import dev.troupe.cli.command.InitCommand;
+import dev.troupe.cli.command.JoinCommand;
+import dev.troupe.cli.command.JvmOptionsCommand;
+import dev.troupe.cli.command.KubeCommand;
+import dev.troupe.cli.command.KubectlCommand;
+import dev.troupe.cli.command.NodeCommand;
+import dev.troupe.cli.command.NodeRunCommand;
+import dev.troupe.cli.command.NodeShutdownCommand;
+import dev.troupe.cli.command.ReplayCommand;
+import dev.troupe.cli.command.ResetCommand;
+import dev.troupe.cli.command.RestoreCommand;
+import dev.troupe.cli.command.RestoreRunCommand;
+import dev.troupe.cli.command.StandInCommand;
+import dev.troupe.cli.command.StatusCommand;
+import dev.troupe.cli.command.TokenCommand;
+import dev.troupe.cli.command.UpCommand;
+import dev.troupe.cli.command.UpgradeCommand;
+import dev.troupe.cli.command.UserCommand;
+import dev.troupe.cli.command.VolumeCommand;
+import dev.troupe.host.terminal.TerminalStream;
+import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.server.TroupeVersion;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** The command line. */
+@Command(
+        name = "troupe",
+        description = "A container orchestrator that speaks Kubernetes' API.",
+        mixinStandardHelpOptions = true,
+        version = "troupe " + TroupeVersion.TEXT,
+        footer = {"", "In a checkout also: ./troupe test, ./troupe bench and ./troupe package."})
+public sealed class Main implements Runnable {
+
+    /** With all commands, for the generators of man pages and shell completion. */
+    @Command(
+            subcommands = {
+                UpCommand.class,
+                DownCommand.class,
+                StatusCommand.class,
+                CheckCommand.class,
+                KubectlCommand.class,
+                KubeCommand.class,
+                ImageCommand.class,
+                VolumeCommand.class,
+                NodeCommand.class,
+                ChaosCommand.class,
+                ReplayCommand.class,
+                DiffCommand.class,
+                HistoryCommand.class,
+                BackupCommand.class,
+                RestoreCommand.class,
+                RestoreRunCommand.class,
+                ForkCommand.class,
+                UpgradeCommand.class,
+                InitCommand.class,
+                JoinCommand.class,
+                TokenCommand.class,
+                UserCommand.class,
+                ResetCommand.class,
+                NodeRunCommand.class,
+                NodeShutdownCommand.class,
+                StandInCommand.class,
+                JvmOptionsCommand.class,
+                TrainCommand.class,
+                TrainRunCommand.class,
+                TrainClientCommand.class,
+                CommandLine.HelpCommand.class
+            })
+    public static final class Complete extends Main {}
+
+    /** Commands that work for a node, with their output in a log file. */
+    private static final Set<String> LOGGING =
+            Set.of("node-run", "node-shutdown", "dns-stand-in", "restore-run", "train-run");
+
+    private Main() {}
+
+    /** Runs one command; the exit code is the command's. */
+    public static void main(String[] arguments) {
+        if (arguments.length == 0 || !LOGGING.contains(arguments[0])) {
+            // Before anything logs: commands print messages for users; log messages are for a node's log.
+            System.setProperty("troupe.log-level", "WARN");
+            System.setOut(new TerminalStream(System.out));
+            System.setErr(new TerminalStream(System.err));
+        }
+        // Before the JDK's HTTP client is loaded: otherwise it withholds the password in HTTPS_PROXY from the proxy.
+        System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+        int exitCode = arguments.length == 2 && arguments[0].equals("node-run") && !arguments[1].startsWith("-")
+                ? runNode(arguments[1])
+                : commandLine(needed(arguments)).execute(arguments);
+        if (exitCode != NodeRunCommand.KEEPS_RUNNING) {
+            System.exit(exitCode);
+        }
+    }
+
+    /** Without the parser of command lines, which would take a tenth of a second. */
+    private static int runNode(String file) {
+        try {
+            return NodeRunCommand.run(Path.of(file));
+        } catch (RuntimeException failure) {
+            return failed(failure, new PrintWriter(System.err, true, System.err.charset()));
+        }
+    }
+
+    /** Prints one line; returns the exit code. */
+    private static int failed(Exception failure, PrintWriter errors) {
+        errors.println("troupe: " + TerminalText.message(Failures.text(failure)));
+        if (System.getenv("TROUPE_TRACE") != null) {
+            StringWriter trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            errors.println(TerminalText.message(trace.toString().stripTrailing()));
+        }
+        return 1;
+    }
+
+    /** Only the command that the arguments name, because reading the options of all would delay each start. */
+    private static List<Class<?>> needed(String[] arguments) {
+        for (Class<?> command : all()) {
+            Command declared = command.getAnnotation(Command.class);
+            if (arguments.length > 0 && declared.name().equals(arguments[0]) && !declared.helpCommand()) {
+                return List.of(command);
+            }
+        }
+        return all();
+    }
+
+    /** Not a constant, because a node starts without reading any annotation. */
+    private static List<Class<?>> all() {
+        return List.of(Complete.class.getAnnotation(Command.class).subcommands());
+    }
+
+    /** All commands. */
+    static CommandLine commandLine() {
+        return commandLine(all());
+    }
+
+    private static CommandLine commandLine(List<Class<?>> subcommands) {
+        CommandLine commands = new CommandLine(new Main());
+        subcommands.forEach(commands::addSubcommand);
+        addHelp(commands);
+        CommandLine kubectl = commands.getSubcommands().get("kubectl");
+        if (kubectl != null) {
+            kubectl.setStopAtPositional(true); // all arguments from the first one on are kubectl's
+        }
+        return commands.setUnmatchedOptionsArePositionalParams(false)
+                .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
+    }
+
+    /** Adds the option --help to every command. */
+    private static void addHelp(CommandLine commands) {
+        for (CommandLine command : commands.getSubcommands().values()) {
+            CommandLine.Model.CommandSpec spec = command.getCommandSpec();
+            if (spec.findOption("--help") == null) {
+                spec.addOption(CommandLine.Model.OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("Shows this help message and exits.")
+                        .build());
+            }
+            addHelp(command);
+        }
+    }
+
+    @Override
+    public void run() {
+        CommandLine commands = commandLine();
+        commands.usage(commands.getOut());
+    }
+}

@@ -1,0 +1,72 @@
+package dev.troupe.cli.aotcache;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.cli.client.ApiHttpClient;
+import dev.troupe.cli.command.UpCommand;
+import dev.troupe.cli.local.ClusterState;
+import dev.troupe.cli.local.JvmOptions;
+import dev.troupe.cli.local.LocalNetwork;
+import dev.troupe.cli.preflight.Preflight;
+import dev.troupe.host.process.Installation;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.pki.Kubeconfig;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code troupe train-client DIR URL}: does a little of what commands do, and changes only files in the folder. Commands have a
+ * cache of their own, because a JVM loads all classes of its cache before it begins.
+ */
+@Command(name = "train-client", hidden = true, description = "Uses a node as commands do; train-run calls this.")
+public final class TrainClientCommand implements Callable<Integer> {
+    private static final List<String> PACKAGES = TrainingClasses.directories(
+            UpCommand.class, ApiHttpClient.class, ClusterState.class, Preflight.class, EmbeddedPostgres.class);
+
+    @Parameters(index = "0", paramLabel = "DIR", description = "The folder of the training run.")
+    private Path directory = Path.of("train");
+
+    @Parameters(index = "1", paramLabel = "URL", description = "The API of its node.")
+    private String server = "";
+
+    /** The cache of commands; the launcher knows its name. */
+    static Path cache() {
+        return JvmOptions.cache(Installation.current().home()).resolveSibling("commands.aot");
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        new CommandLine(new UpCommand()).parseArgs("--nodes", "3", "--isolated");
+        JvmOptions.forNode(Installation.current().home(), 1);
+        Subprocess.output("true");
+        writeFiles(directory.resolve("client"));
+        Pki identities = Pki.open(directory.resolve("pki"), List.of(), List.of(), Instant.now());
+        new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, 1).objects();
+        TrainingClasses.loadOwn(PACKAGES);
+        return 0;
+    }
+
+    /** As for a new local cluster. */
+    private void writeFiles(Path folder) throws IOException {
+        Pki pki = Pki.open(folder, List.of(), List.of(), Instant.now());
+        Kubeconfig.write(folder.resolve("kubeconfig"), "train", server, pki);
+        NodeIdentity.open(folder, pki.authority(), "train", List.of(), NodeIdentity.Role.CONTROL, Instant.now());
+        ClusterState.NodeState node = new ClusterState.NodeState("train", "127.0.0.1", 1, false);
+        JsonMapper mapper = new JsonMapper();
+        String state =
+                mapper.writeValueAsString(new ClusterState("", "", true, "", "", List.of(node), LocalNetwork.USUAL));
+        mapper.readValue(state, ClusterState.class);
+        ConfigValueFactory.fromMap(Map.of("state", List.of(state))).render();
+    }
+}

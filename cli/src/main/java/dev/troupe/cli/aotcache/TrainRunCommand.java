@@ -1,0 +1,122 @@
+package dev.troupe.cli.aotcache;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Failures;
+import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
+import dev.troupe.server.NodeServer;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
+@Command(name = "train-run", hidden = true, description = "Runs a node under load; train calls this.")
+public final class TrainRunCommand implements Callable<Integer> {
+    private static final int FEW_OBJECTS = 200;
+    /** Enough that the JVM optimizes what runs once for each of them. */
+    private static final int MANY_OBJECTS = 1000;
+
+    @Parameters(paramLabel = "DIR", description = "A folder for the node's state, which the caller removes.")
+    private Path directory = Path.of("train");
+
+    @Override
+    public Integer call() throws Exception {
+        Files.createDirectories(directory);
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path pki = directory.resolve("pki");
+        Pki identities = Pki.open(pki, List.of("127.0.0.1"), List.of("train"), Instant.now());
+        NodeServer node = start(1, identities, Map.of());
+        String server = "https://127.0.0.1:" + node.port();
+        new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, FEW_OBJECTS).objects();
+        TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_2, MANY_OBJECTS);
+        workload.objects();
+        trainClient(server);
+        DatabaseAddress database =
+                EmbeddedPostgres.running(directory.resolve("database")).orElseThrow();
+        NodeServer second = start(
+                2,
+                identities,
+                Map.of(
+                        "troupe.persistence.database",
+                        database.jdbcUrl(),
+                        "troupe.persistence.user",
+                        database.user(),
+                        "troupe.persistence.password",
+                        database.password()));
+        workload.pods();
+        second.stop();
+        workload.scheduling();
+        TrainingClasses.load(directory);
+        node.stop();
+        return 0;
+    }
+
+    /** If this fails, nodes still get their cache; train reports the missing one. */
+    private void trainClient(String server) throws InterruptedException {
+        try {
+            TrainingRun.create(
+                    TrainClientCommand.cache(), Redirect.INHERIT, "train-client", directory.toString(), server);
+        } catch (IOException e) {
+            System.err.println("troupe: " + Failures.text(e));
+        }
+    }
+
+    private NodeServer start(int number, Pki identities, Map<String, String> database) throws Exception {
+        String name = "train-" + number;
+        NodeIdentity.open(
+                directory.resolve(name).resolve("node"),
+                identities.authority(),
+                name,
+                List.of("127.0.0.1"),
+                NodeIdentity.Role.CONTROL,
+                Instant.now());
+        Map<String, Object> settings = settings(name, directory.resolve(name));
+        settings.put("troupe.machine.pod-subnet", "10.17." + number + ".0/24");
+        settings.putAll(database);
+        return NodeServer.start(ConfigFactory.parseMap(settings)
+                .withFallback(ConfigFactory.load())
+                .resolve());
+    }
+
+    private Map<String, Object> settings(String name, Path own) {
+        Map<String, Object> settings = new HashMap<>();
+        settings.put("troupe.machine.name", name);
+        settings.put("troupe.machine.address", "127.0.0.1");
+        settings.put("troupe.machine.data", own.toString());
+        settings.put("troupe.machine.pki", directory.resolve("pki").toString());
+        settings.put("troupe.machine.ready-file", own.resolve("ready").toString());
+        settings.put("troupe.machine.runtime", "simulated");
+        settings.put("troupe.machine.network-name", "train");
+        settings.put("troupe.node.name", name);
+        settings.put("troupe.node.addresses", List.of("127.0.0.1"));
+        settings.put("troupe.node.state-directory", own.resolve("pods").toString());
+        settings.put("troupe.node.log-directory", own.resolve("logs").toString());
+        settings.put("troupe.node.cgroup-root", "");
+        settings.put("troupe.cluster.tls.directory", own.resolve("node").toString());
+        settings.put("pekko.cluster.roles", List.of("control", "worker", "name-" + name));
+        settings.put("troupe.api.host", "127.0.0.1");
+        settings.put("troupe.api.port", 0);
+        settings.put("troupe.node-access.port", 0);
+        settings.put("pekko.remote.artery.canonical.port", 0);
+        settings.put("pekko.coordinated-shutdown.exit-jvm", "off");
+        // Both nodes are in this JVM: silence only means that the machine is busy.
+        settings.put("pekko.cluster.failure-detector.acceptable-heartbeat-pause", "1h");
+        settings.put(
+                "troupe.persistence.embedded.directory",
+                directory.resolve("database").toString());
+        settings.put("troupe.persistence.embedded.binaries", "/var/lib/troupe/postgresql");
+        return settings;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.troupe.cli.aotcache;
+
+import dev.troupe.api.Failures;
+import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.pki.Pki;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** The requests of a training run: a little of everything that a cluster does in its first minute. */
+final class TrainingWorkload {
+    private static final int CLIENTS = 16;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String PODS = "/api/v1/namespaces/default/pods";
+    private static final String POD = """
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"pod-%d","labels":{"app":"a"}},\
+            "spec":{"containers":[{"name":"c","image":"busybox:1.37","command":["sleep","3600"],\
+            "resources":{"requests":{"cpu":"1m","memory":"1Mi"}}}],"terminationGracePeriodSeconds":0}}""";
+    private static final String NODE = """
+            {"apiVersion":"v1","kind":"Node","metadata":{"name":"node-%d","labels":{"machine":"none"}},\
+            "status":{"allocatable":{"cpu":"64","memory":"256Gi","pods":"250"},\
+            "conditions":[{"type":"Ready","status":"True"}]}}""";
+    private static final String SELECTIVE_POD = """
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"selective-%d","labels":{"app":"b"}},\
+            "spec":{"nodeSelector":{"machine":"none"},"tolerations":[{"operator":"Exists"}],\
+            "containers":[{"name":"c","image":"busybox:1.37","resources":{"requests":{"cpu":"100m","memory":"100Mi"}}}]}}""";
+    private static final String MAP = """
+            {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d"},"data":{"k":"%s"}}""";
+    private static final String DEPLOYMENT = """
+            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},"spec":{"replicas":3,\
+            "selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},\
+            "spec":{"containers":[{"name":"c","image":"nginx:1.14.2"}]}}}}""";
+
+    private final String server;
+    private final HttpClient client;
+    private final int objects;
+
+    /** @param objects how many of each kind it creates */
+    TrainingWorkload(String server, Pki identities, HttpClient.Version version, int objects) {
+        this.objects = objects;
+        this.server = server;
+        this.client = HttpClient.newBuilder()
+                .sslContext(identities.admin().tls(identities.authority().self().certificate(), InstantSource.system()))
+                .version(version)
+                .build();
+    }
+
+    /** Requests of each verb. */
+    void objects() throws InterruptedException, ExecutionException {
+        send("GET", "/readyz?verbose", "", "");
+        send("GET", "/apis", "", "");
+        send("GET", "/api/v1", "", "");
+        String padding = "x".repeat(512);
+        each(i -> send("POST", MAPS, MAP.formatted(i, padding), "application/json"));
+        each(i -> send("GET", MAPS + "/map-" + i, "", ""));
+        each(i -> send("PATCH", MAPS + "/map-" + i, "{\"data\":{\"l\":\"m\"}}", "application/merge-patch+json"));
+        send("GET", MAPS, "", "");
+        send("GET", MAPS + "?watch=1&timeoutSeconds=1&resourceVersion=0", "", "");
+        each(i -> send("DELETE", MAPS + "/map-" + i, "", ""));
+    }
+
+    /** Work for the controllers, the scheduler and the agent. */
+    void pods() {
+        send("POST", "/apis/apps/v1/namespaces/default/deployments", DEPLOYMENT, "application/json");
+        for (int i = 0; i < CLIENTS; i++) {
+            send("POST", PODS, POD.formatted(i), "application/json");
+        }
+        send("GET", PODS + "?watch=1&timeoutSeconds=3&resourceVersion=0", "", "");
+        for (int i = 0; i < CLIENTS; i++) {
+            send("DELETE", PODS + "/pod-" + i, "", "");
+        }
+        send("DELETE", "/apis/apps/v1/namespaces/default/deployments/web", "", "");
+    }
+
+    /** Pods for nodes that exist only in the API: the scheduler's work without that of an agent. */
+    void scheduling() throws InterruptedException, ExecutionException {
+        for (int i = 0; i < CLIENTS; i++) {
+            send("POST", "/api/v1/nodes", NODE.formatted(i), "application/json");
+        }
+        HttpRequest watch =
+                HttpRequest.newBuilder(URI.create(server + PODS + "?watch=1")).build();
+        Future<?> events = client.sendAsync(watch, BodyHandlers.discarding());
+        each(i -> send("POST", PODS, SELECTIVE_POD.formatted(i), "application/json"));
+        events.cancel(true);
+    }
+
+    private interface Step {
+        void run(int number);
+    }
+
+    private void each(Step step) throws InterruptedException, ExecutionException {
+        try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
+            List<Future<?>> running = new ArrayList<>();
+            for (int i = 0; i < objects; i++) {
+                int number = i;
+                running.add(threads.submit(() -> step.run(number)));
+            }
+            for (Future<?> done : running) {
+                done.get();
+            }
+        }
+    }
+
+    private void send(String method, String path, String body, String type) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
+                .timeout(PATIENCE)
+                .method(
+                        method,
+                        body.isEmpty()
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(body));
+        if (!type.isEmpty()) {
+            request.header("Content-Type", type);
+        }
+        try {
+            send(request.build());
+        } catch (IOException e) {
+            throw new IllegalStateException(method + " " + path + " failed: " + Failures.text(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Repeats the request while the node is too slow for it. */
+    private void send(HttpRequest request) throws IOException, InterruptedException {
+        ElasticDeadline deadline = ElasticDeadline.after(PATIENCE);
+        for (boolean repeated = false; ; repeated = true) {
+            HttpResponse<String> response = null;
+            try {
+                response = client.send(request, BodyHandlers.ofString());
+            } catch (IOException e) {
+                if (deadline.hasPassed()) {
+                    throw e;
+                }
+            }
+            if (response != null) {
+                int status = response.statusCode();
+                // An attempt that was answered with a timeout may have created or deleted the object.
+                if (status < 400 || (repeated && (status == 404 || status == 409))) {
+                    return;
+                }
+                if ((status < 500 && status != 429) || deadline.hasPassed()) {
+                    throw new IOException("status " + status + ": " + response.body());
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+}

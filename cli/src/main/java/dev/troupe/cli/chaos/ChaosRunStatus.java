@@ -1,0 +1,75 @@
+package dev.troupe.cli.chaos;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.GoDuration;
+import dev.troupe.api.Json;
+import dev.troupe.cli.chaos.client.Violation;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The status of a ChaosRun: the facts that {@code troupe chaos run} prints. Each is merged into the former one. */
+final class ChaosRunStatus {
+    /** The size of an object is limited. */
+    private static final int LOST_WRITES_TO_NAME = 10;
+
+    private ChaosRunStatus() {}
+
+    static ObjectNode of(RunPhase phase, String message) {
+        return Json.object().put("phase", phase.text()).put("message", message);
+    }
+
+    /** @param over the faults that are over */
+    static ObjectNode running(Instant start, List<FaultResult> over) {
+        ObjectNode status = of(RunPhase.RUNNING, "").put("startTime", text(start));
+        addFaults(status, over);
+        return status;
+    }
+
+    /** The run has ended, with a report. */
+    static ObjectNode over(RunReport report, Instant end) {
+        String message = Stream.concat(
+                        report.lost().stream().limit(LOST_WRITES_TO_NAME).map(Violation::what),
+                        report.problem().stream().map(problem -> "does not work again: " + problem))
+                .collect(Collectors.joining("\n"));
+        ObjectNode status = of(RunPhase.of(report), message)
+                .put("endTime", text(end))
+                .put("writes", report.writes())
+                .put("lostWrites", report.lost().size());
+        addFaults(status, report.faults());
+        ArrayNode clients = status.putArray("clients");
+        for (ClientReport client : report.clients()) {
+            clients.addObject()
+                    .put("client", client.client())
+                    .put("requests", client.requests())
+                    .put("failures", client.failures())
+                    .put("longestOutage", client.outage());
+        }
+        return status;
+    }
+
+    /** It has ended without a report. */
+    static ObjectNode failed(String message, Instant end) {
+        return of(RunPhase.FAILED, message).put("endTime", text(end));
+    }
+
+    private static void addFaults(ObjectNode status, List<FaultResult> over) {
+        status.put("faultsDone", over.size());
+        ArrayNode faults = status.putArray("faults");
+        for (FaultResult result : over) {
+            faults.addObject()
+                    .put("fault", result.fault().toString())
+                    .put("began", GoDuration.text(result.began()))
+                    .put("hit", result.what())
+                    .put("recovery", GoDuration.text(result.recovery()))
+                    .put("problem", result.problem());
+        }
+    }
+
+    private static String text(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.troupe.cli.chaos;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
+import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalCluster;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The work of {@code troupe chaos serve}: runs the plans in the API, one at a time. */
+public final class ChaosServer {
+    private static final long LOOK_EVERY_MILLIS = 500;
+
+    /** How often the last status is tried when this process should end. */
+    private static final int LAST_TRIES = 100;
+
+    private final ClusterDirectory directory;
+    private final Consumer<String> say;
+    private final ChaosRepair repair;
+    private final CountDownLatch ending = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
+
+    /** @param say receives progress messages, a line each */
+    public ChaosServer(ClusterDirectory directory, Consumer<String> say) {
+        this.directory = directory;
+        this.say = say;
+        this.repair = new ChaosRepair(directory, say);
+    }
+
+    /**
+     * Returns when a signal ends this process.
+     *
+     * @throws IllegalStateException if there is no cluster, or another process does the same for it
+     */
+    public void serve() throws IOException, InterruptedException {
+        ClusterUnderChaos cluster = ClusterUnderChaos.in(directory, new LocalCluster(directory, say));
+        try (FileChannel channel = repair.openLock("chaos-serve.lock");
+                FileLock lock = channel.tryLock()) {
+            if (lock == null) {
+                throw new IllegalStateException("another troupe chaos serve works for this cluster");
+            }
+            Runtime.getRuntime().addShutdownHook(new Thread(this::end, "chaos-serve-end"));
+            try (ChaosRunApi api = new ChaosRunApi(cluster.connect())) {
+                serve(api, cluster);
+            } finally {
+                ended.countDown();
+            }
+        }
+    }
+
+    /** Lets the last object have its status. */
+    private void end() {
+        ending.countDown();
+        try {
+            ended.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isEndingWithin(long millis) throws InterruptedException {
+        return ending.await(millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void serve(ChaosRunApi api, ClusterUnderChaos cluster) throws InterruptedException {
+        while (!api.install()) {
+            say.accept("the API does not answer");
+            if (isEndingWithin(LOOK_EVERY_MILLIS)) {
+                return;
+            }
+        }
+        say.accept("waiting for objects of the kind ChaosRun; Ctrl-C ends this");
+        while (!isEndingWithin(LOOK_EVERY_MILLIS)) {
+            try {
+                Optional<ChaosRunObject> next = api.list().flatMap(ChaosRunObject::next);
+                if (next.isPresent()) {
+                    handle(next.get(), api, cluster);
+                }
+            } catch (IOException | RuntimeException e) {
+                say.accept(Failures.text(e));
+            }
+        }
+    }
+
+    private void handle(ChaosRunObject object, ChaosRunApi api, ClusterUnderChaos cluster)
+            throws IOException, InterruptedException {
+        Optional<ProcessHandle> other = repair.otherRun();
+        if (object.is(RunPhase.RUNNING)) {
+            if (other.isEmpty()) { // which would have begun with this
+                repair.repair();
+            }
+            String message = "troupe chaos serve ended during this run; what was broken is repaired";
+            write(api, object, ChaosRunStatus.failed(message, Instant.now()));
+        } else if (object.isStopped()) {
+            write(api, object, ChaosRunStatus.of(RunPhase.STOPPED, "stopped before it began"));
+        } else if (other.isEmpty()) {
+            run(object, api, cluster);
+        } else {
+            String message = "process " + other.get().pid() + " runs another plan";
+            write(api, object, ChaosRunStatus.of(RunPhase.PENDING, message));
+        }
+    }
+
+    private void run(ChaosRunObject object, ChaosRunApi api, ClusterUnderChaos cluster) throws InterruptedException {
+        ChaosSession session;
+        try {
+            session = ChaosSession.prepare(directory, PlanFile.parse(object.plan()), object.isForced(), say);
+        } catch (IOException | RuntimeException refused) {
+            write(api, object, ChaosRunStatus.of(RunPhase.REFUSED, Failures.text(refused)));
+            return;
+        }
+        if (isEndingWithin(0)) {
+            return;
+        }
+        say.accept(object.name() + " begins");
+        Instant start = Instant.now();
+        write(api, object, ChaosRunStatus.running(start, List.of()));
+        ObjectNode status;
+        RunAttendant attendant = RunAttendant.start(cluster.connect(), object, session, start);
+        try (attendant) {
+            status = ChaosRunStatus.over(session.run(), Instant.now());
+        } catch (IOException | RuntimeException failed) {
+            status = ChaosRunStatus.failed(Failures.text(failed), Instant.now());
+        }
+        write(api, object, status);
+        say.accept(object.name() + " is over: " + status.path("phase").asText());
+    }
+
+    /** Repeats it until the API answers, which the run may have broken. */
+    private void write(ChaosRunApi api, ChaosRunObject object, ObjectNode status) throws InterruptedException {
+        for (int last = 0; last < LAST_TRIES && !api.write(object, status); ) {
+            Connection.pause();
+            last += isEndingWithin(0) ? 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package dev.troupe.cli.chaos;
+
+import dev.troupe.cli.chaos.client.ClusterHealth;
+import dev.troupe.cli.chaos.client.ConfigMaps;
+import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.cli.chaos.client.Survival;
+import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.cli.chaos.client.WriteHistory;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+
+/** One run of a plan that fits its cluster. */
+public final class ChaosSession {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final String NAMESPACES = "/api/v1/namespaces";
+    private static final int RADIX = 36;
+
+    private final ClusterDirectory directory;
+    private final LocalCluster local;
+    private final ClusterUnderChaos cluster;
+    private final ChaosPlan plan;
+    private final DamageLimits limits;
+    private final RunProgress progress;
+
+    private ChaosSession(
+            ClusterDirectory directory,
+            LocalCluster local,
+            ClusterUnderChaos cluster,
+            ChaosPlan plan,
+            DamageLimits limits,
+            RunProgress progress) {
+        this.directory = directory;
+        this.local = local;
+        this.cluster = cluster;
+        this.plan = plan;
+        this.limits = limits;
+        this.progress = progress;
+    }
+
+    /**
+     * Checks a plan, and breaks nothing.
+     *
+     * @param isForced whether the majority of the control nodes, or the database, may be broken
+     * @param say receives progress messages, a line each
+     * @throws IllegalArgumentException if the plan does not fit the cluster, with all reasons
+     * @throws IllegalStateException if there is no cluster, or another process runs a plan in it
+     */
+    public static ChaosSession prepare(
+            ClusterDirectory directory, ChaosPlan plan, boolean isForced, Consumer<String> say)
+            throws IOException, InterruptedException {
+        LocalCluster local = new LocalCluster(directory, say);
+        ClusterUnderChaos cluster = ClusterUnderChaos.in(directory, local);
+        new ChaosRepair(directory, say).refuseSecondRun();
+        ClusterFacts facts = cluster.facts(plan, local.disk());
+        List<String> problems = new ArrayList<>(PlanCheck.problems(plan, facts, isForced));
+        problems.addAll(ChaosClients.problems(plan.urls()));
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "nothing was broken, because of the plan:\n  " + String.join("\n  ", problems));
+        }
+        DamageLimits limits = new DamageLimits(plan.nodes(), plan.pods(), facts.controlNodes(), isForced);
+        return new ChaosSession(directory, local, cluster, plan, limits, new RunProgress(say));
+    }
+
+    /** Ends the run early, or lets it begin no fault. */
+    void stop() {
+        progress.stop();
+    }
+
+    /** Of the faults that are over. */
+    List<FaultResult> results() {
+        return progress.results();
+    }
+
+    /** Runs the plan, and repairs everything, also if a signal ends this process. */
+    public RunReport run() throws IOException, InterruptedException {
+        ChaosRepair repair = new ChaosRepair(directory, progress::say);
+        // The namespace of an earlier run may still be terminating.
+        ConfigMaps objects = new ConfigMaps("troupe-chaos-" + Long.toString(System.currentTimeMillis(), RADIX));
+        OpenDamage open = new OpenDamage(repair.file(), objects.namespace());
+        WriteHistory history = new WriteHistory();
+        try (RepairProcess afterCrash = RepairProcess.start(directory, objects.namespace())) {
+            create(objects);
+            PlanRun run = new PlanRun(
+                    limits,
+                    new ClusterFaults(local, cluster, open, objects, history),
+                    cluster::down,
+                    PATIENCE,
+                    progress);
+            CountDownLatch over = new CountDownLatch(1);
+            Thread atSignal = new Thread(() -> stop(over), "chaos-stop");
+            Runtime.getRuntime().addShutdownHook(atSignal);
+            try {
+                return run(run, objects, history);
+            } finally {
+                try {
+                    repair.repair();
+                    afterCrash.dismiss();
+                } finally {
+                    over.countDown();
+                    forget(atSignal);
+                }
+            }
+        }
+    }
+
+    private void create(ConfigMaps objects) throws InterruptedException {
+        try (Connection connection = cluster.connect()) {
+            connection.create(NAMESPACES, """
+                    {"metadata":{"name":"%s"}}""".formatted(objects.namespace()));
+        }
+    }
+
+    private void stop(CountDownLatch over) {
+        progress.say("stopping: everything is repaired first");
+        progress.stop();
+        try {
+            over.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void forget(Thread atSignal) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(atSignal);
+        } catch (IllegalStateException exiting) {
+            // It is running, and the process ends after it.
+        }
+    }
+
+    private RunReport run(PlanRun run, ConfigMaps objects, WriteHistory history) throws InterruptedException {
+        List<FaultResult> results;
+        Optional<String> amiss;
+        ChaosClients clients = ChaosClients.start(cluster, plan.urls(), objects, history);
+        try (clients) {
+            results = run.run(plan.faults());
+            List<Connection> servers = cluster.servers().stream()
+                    .map(server -> new Connection(cluster.administrator(), List.of(server), 0))
+                    .toList();
+            try (ClusterHealth health = new ClusterHealth(servers, cluster.nodes(), objects, history)) {
+                amiss = health.await(PATIENCE);
+            }
+        }
+        List<Violation> lost = new ArrayList<>();
+        try (Connection connection = cluster.connect()) {
+            lost.addAll(Survival.check(
+                    "the API", ConfigMaps.written(connection.read(objects.collection())), history.acknowledged()));
+        }
+        return new RunReport(
+                progress.isStopped(),
+                results,
+                clients.report(),
+                history.acknowledged().size(),
+                lost,
+                amiss);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.troupe.cli.chaos;
+
+import dev.troupe.cli.local.ClusterState;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalDisk;
+import dev.troupe.cli.local.LocalNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Breaks parts of a local cluster, and repairs them. */
+public final class ClusterDamage {
+    private final LocalCluster cluster;
+    private final LocalDisk disk;
+    private final List<Damage> losses = new ArrayList<>();
+
+    public ClusterDamage(LocalCluster cluster) {
+        this.cluster = cluster;
+        this.disk = cluster.disk();
+    }
+
+    /** Breaks it; returns when it is broken. */
+    public void inflict(Damage damage) {
+        switch (damage.kind()) {
+            case POWER_CUT -> node(damage).kill();
+            case CRASH -> node(damage).crash();
+            case PAUSE -> node(damage).pause();
+            case CABLE -> node(damage).partition();
+            case PACKET_LOSS -> lose(damage, true);
+            case DELAY -> cluster.host(damage.host()).delay(damage.delayMillis());
+            case DATABASE_STOP -> cluster.database().stop();
+            case DATABASE_CRASH -> cluster.database().kill();
+            case FULL_DISK -> disk.fill();
+        }
+    }
+
+    /** Repairs it, also if it works already, or if another process has broken it. A node that was killed is then Ready. */
+    public void repair(Damage damage) {
+        switch (damage.kind()) {
+            case POWER_CUT, CRASH -> node(damage).start();
+            case PAUSE -> {
+                if (node(damage).isRunning()) {
+                    node(damage).resume();
+                } else {
+                    node(damage).start();
+                }
+            }
+            case CABLE -> node(damage).heal();
+            case PACKET_LOSS -> lose(damage, false);
+            case DELAY -> cluster.host(damage.host()).delay(0);
+            case DATABASE_STOP, DATABASE_CRASH -> cluster.database().start();
+            case FULL_DISK -> {
+                disk.free();
+                // A database without space for its log ends. A node restarts its own.
+                if (cluster.state().flatMap(ClusterState::databaseHost).isPresent()) {
+                    cluster.database().start();
+                }
+            }
+        }
+    }
+
+    private LocalNode node(Damage damage) {
+        return cluster.node(damage.host());
+    }
+
+    /** A host has one set of rules, for all damage that affects it at the time. */
+    private synchronized void lose(Damage damage, boolean begins) {
+        if (begins) {
+            losses.add(damage);
+        } else {
+            losses.remove(damage);
+        }
+        List<String> senders = losses.stream()
+                .filter(loss -> loss.host().equals(damage.host()))
+                .flatMap(loss -> loss.senders().stream())
+                .distinct()
+                .toList();
+        cluster.host(damage.host()).loseFrom(senders);
+    }
+}

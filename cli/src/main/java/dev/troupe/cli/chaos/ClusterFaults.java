@@ -1,0 +1,157 @@
+package dev.troupe.cli.chaos;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.chaos.PlannedFault.PodTarget;
+import dev.troupe.cli.chaos.client.ClusterHealth;
+import dev.troupe.cli.chaos.client.ConfigMaps;
+import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.cli.chaos.client.WriteHistory;
+import dev.troupe.cli.local.LocalCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/** Breaks pods, nodes, links and the database of a local cluster. */
+final class ClusterFaults implements Breakage.Cause {
+    private final LocalCluster local;
+    private final ClusterUnderChaos cluster;
+    private final ClusterDamage damage;
+    private final OpenDamage open;
+    private final ConfigMaps objects;
+    private final WriteHistory history;
+    private final Random random = new Random();
+
+    /**
+     * Creates the faults.
+     *
+     * @param open receives all damage that does not repair itself
+     * @param objects where checks write
+     */
+    ClusterFaults(
+            LocalCluster local, ClusterUnderChaos cluster, OpenDamage open, ConfigMaps objects, WriteHistory history) {
+        this.local = local;
+        this.cluster = cluster;
+        this.damage = new ClusterDamage(local);
+        this.open = open;
+        this.objects = objects;
+        this.history = history;
+    }
+
+    @Override
+    public Breakage begin(PlannedFault fault) throws InterruptedException {
+        return fault.pods().isPresent()
+                ? hit(fault.action(), fault.pods().get())
+                : inflict(fault, fault.damage(cluster.hosts()));
+    }
+
+    private Breakage inflict(PlannedFault fault, List<Damage> all) {
+        Breakage breakage = new BrokenHosts(fault.node().isEmpty() ? List.of() : List.of(fault.node()), all);
+        try {
+            for (Damage each : all) {
+                open.add(each);
+                damage.inflict(each);
+            }
+        } catch (RuntimeException failed) {
+            breakage.repair();
+            throw failed;
+        }
+        return breakage;
+    }
+
+    private final class BrokenHosts implements Breakage {
+        private final List<String> nodes;
+        private final List<Damage> all;
+
+        BrokenHosts(List<String> nodes, List<Damage> all) {
+            this.nodes = nodes;
+            this.all = all;
+        }
+
+        @Override
+        public String what() {
+            return "";
+        }
+
+        @Override
+        public void repair() {
+            for (Damage each : all) {
+                damage.repair(each);
+                open.remove(each);
+            }
+        }
+
+        @Override
+        public Optional<String> awaitRecovery(Duration patience) throws InterruptedException {
+            try (ClusterHealth health = new ClusterHealth(List.of(cluster.connect()), nodes, objects, history)) {
+                return health.await(patience);
+            }
+        }
+    }
+
+    private Breakage hit(FaultAction action, PodTarget target) throws InterruptedException {
+        try (Connection connection = cluster.connect()) {
+            List<JsonNode> pods = PodSelection.replaceable(connection.read(ClusterUnderChaos.path(target)));
+            List<JsonNode> chosen = PodSelection.some(pods, target.count(), random);
+            if (chosen.isEmpty()) {
+                throw new IllegalStateException("no pod is Ready");
+            }
+            List<String> hit = new ArrayList<>();
+            for (JsonNode pod : chosen) {
+                if (action == FaultAction.DELETE_PODS) {
+                    connection.delete("/api/v1/namespaces/" + target.namespace() + "/pods/" + name(pod));
+                    hit.add(pod.at("/metadata/uid").asText());
+                } else {
+                    List<String> containers = PodSelection.containers(pod);
+                    local.node(pod.at("/spec/nodeName").asText()).killContainers(containers);
+                    hit.addAll(containers);
+                }
+            }
+            String names = chosen.stream().map(ClusterFaults::name).collect(Collectors.joining(", "));
+            return new BrokenPods(target, pods.size(), names, hit);
+        }
+    }
+
+    private static String name(JsonNode pod) {
+        return pod.at("/metadata/name").asText();
+    }
+
+    private final class BrokenPods implements Breakage {
+        private final PodTarget target;
+        private final int before;
+        private final String names;
+        private final List<String> hit;
+
+        BrokenPods(PodTarget target, int before, String names, List<String> hit) {
+            this.target = target;
+            this.before = before;
+            this.names = names;
+            this.hit = hit;
+        }
+
+        @Override
+        public String what() {
+            return names;
+        }
+
+        /** Their controllers and nodes do that. */
+        @Override
+        public void repair() {}
+
+        @Override
+        public Optional<String> awaitRecovery(Duration patience) throws InterruptedException {
+            long end = System.nanoTime() + patience.toNanos();
+            try (Connection connection = cluster.connect()) {
+                while (!PodSelection.isReplaced(connection.read(ClusterUnderChaos.path(target)), before, hit)) {
+                    if (System.nanoTime() > end) {
+                        return Optional.of("fewer than " + before + " pods are Ready");
+                    }
+                    Connection.pause();
+                }
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.troupe.cli.chaos;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.chaos.PlannedFault.PodTarget;
+import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.cli.chaos.client.Connection.Reply;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.client.NodeConditions;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.ClusterState;
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalDisk;
+import dev.troupe.cli.local.LocalHost;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A running local cluster, as the plan and the clients see it.
+ *
+ * @param state its nodes
+ * @param administrator uses the API at the address in the kubeconfig
+ */
+record ClusterUnderChaos(ClusterState state, Credentials administrator) {
+    private static final String NAMESPACES = "/api/v1/namespaces";
+
+    /**
+     * The cluster in this directory.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    static ClusterUnderChaos in(ClusterDirectory directory, LocalCluster local) throws IOException {
+        ClusterState state = local.state()
+                .orElseThrow(() -> new IllegalStateException(
+                        "no cluster in " + directory.root() + "; troupe chaos breaks clusters of troupe up"));
+        return new ClusterUnderChaos(state, Credentials.read(directory.kubeconfig()));
+    }
+
+    /** The URL of the API on every control node. */
+    List<URI> servers() {
+        return state.controlNodes().stream()
+                .map(node -> URI.create("https://" + node.address() + ':' + LocalCluster.API_PORT))
+                .toList();
+    }
+
+    /** A connection that uses another control node when one fails. */
+    Connection connect() {
+        return new Connection(administrator, servers(), 0);
+    }
+
+    /** A connection to the address that clients use. */
+    Connection connectAsClient() {
+        return new Connection(administrator, List.of(administrator.server()), 0);
+    }
+
+    List<String> nodes() {
+        return names(state.nodes());
+    }
+
+    /** Nodes, and the database's host if there is one. */
+    List<String> hosts() {
+        return names(state.hosts());
+    }
+
+    private static List<String> names(List<NodeState> nodes) {
+        return nodes.stream().map(NodeState::name).toList();
+    }
+
+    /** The nodes that are not Ready; all of them if no server answers. */
+    Set<String> down() {
+        NodeConditions conditions = NodeConditions.of(administrator, servers());
+        Set<String> down = new HashSet<>(nodes());
+        down.removeIf(node -> conditions.of(node).equals(NodeConditions.READY));
+        return down;
+    }
+
+    /** Reads what a plan is compared with. */
+    ClusterFacts facts(ChaosPlan plan, LocalDisk disk) throws InterruptedException {
+        try (Connection connection = connect()) {
+            Set<String> namespaces = new HashSet<>();
+            connection
+                    .read(NAMESPACES)
+                    .path("items")
+                    .forEach(item -> namespaces.add(item.at("/metadata/name").asText()));
+            Map<PodTarget, Integer> pods = new HashMap<>();
+            List<String> wrongSelectors = new ArrayList<>();
+            for (PlannedFault fault : plan.faults()) {
+                if (fault.pods().isPresent()) {
+                    PodTarget target = fault.pods().get();
+                    Optional<Reply> reply = connection.send("GET", path(target));
+                    if (reply.isPresent() && !reply.get().isDone()) {
+                        wrongSelectors.add(fault.place() + ": "
+                                + reply.get().json().path("message").asText());
+                        continue;
+                    }
+                    JsonNode list = reply.isPresent() ? reply.get().json() : connection.read(path(target));
+                    pods.put(target, PodSelection.replaceable(list).size());
+                }
+            }
+            return new ClusterFacts(
+                    nodes(),
+                    names(state.controlNodes()),
+                    down(),
+                    state.databaseHost().isPresent(),
+                    plan.faults().stream().anyMatch(fault -> fault.action() == FaultAction.DELAY_NODE)
+                            && LocalHost.canDelay(),
+                    state.runtime().equals("containerd"),
+                    plan.faults().stream().anyMatch(fault -> fault.action() == FaultAction.FILL_DISK)
+                            ? disk.sharedWith()
+                            : Optional.empty(),
+                    namespaces,
+                    pods,
+                    wrongSelectors);
+        }
+    }
+
+    /** The path of the pods that a fault can hit. */
+    static String path(PodTarget target) {
+        return NAMESPACES + '/' + URLEncoder.encode(target.namespace(), StandardCharsets.UTF_8) + "/pods?labelSelector="
+                + URLEncoder.encode(target.selector(), StandardCharsets.UTF_8);
+    }
+}

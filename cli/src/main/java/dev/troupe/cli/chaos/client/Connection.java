@@ -1,0 +1,174 @@
+package dev.troupe.cli.chaos.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.cli.client.Credentials;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+
+/** Sends requests to one server until it fails, and then to the next. Used by one thread. */
+public final class Connection implements AutoCloseable {
+    private static final Duration CONNECT = Duration.ofSeconds(1);
+    private static final Duration ANSWER = Duration.ofSeconds(4);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final int CONFLICT = 409;
+    private static final int NOT_FOUND = 404;
+
+    private final HttpClient http;
+    private final List<URI> servers;
+    private final Availability availability = new Availability();
+    private int current;
+
+    /**
+     * Creates a separate connection.
+     *
+     * @param servers the URLs of the API
+     * @param first the index of the server to use first
+     */
+    public Connection(Credentials credentials, List<URI> servers, int first) {
+        this(credentials.tls(), servers, first);
+    }
+
+    /** A connection to any web server. */
+    public Connection(SSLContext tls, List<URI> servers, int first) {
+        this.servers = List.copyOf(servers);
+        this.current = Math.floorMod(first, servers.size());
+        this.http = HttpClient.newBuilder()
+                .sslContext(tls)
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT)
+                .executor(Executors.newVirtualThreadPerTaskExecutor())
+                .build();
+    }
+
+    /** A server's response. */
+    public record Reply(int code, String body) {
+        private static final int FIRST_REFUSAL = 300;
+        private static final int FIRST_ERROR = 400;
+
+        public boolean isDone() {
+            return code < FIRST_REFUSAL;
+        }
+
+        /** Whether it is a page, or leads to one. */
+        public boolean isPage() {
+            return code < FIRST_ERROR;
+        }
+
+        public JsonNode json() {
+            return Json.read(body);
+        }
+
+        /** The object's resourceVersion. */
+        public long revision() {
+            return json().at("/metadata/resourceVersion").asLong();
+        }
+    }
+
+    /** The server for the next request. */
+    public URI server() {
+        return servers.get(current);
+    }
+
+    /** What its requests have seen. */
+    public Availability availability() {
+        return availability;
+    }
+
+    /** Uses the next server from now on. */
+    public void next() {
+        current = (current + 1) % servers.size();
+    }
+
+    /** Sends a request without a body. Empty if no server answered; then the next request goes to another server. */
+    public Optional<Reply> send(String method, String path) throws InterruptedException {
+        return send(request(path).method(method, BodyPublishers.noBody()));
+    }
+
+    /** As {@link #send(String, String)}, with a body. */
+    public Optional<Reply> send(String method, String path, String contentType, String body)
+            throws InterruptedException {
+        return send(request(path).header("Content-Type", contentType).method(method, BodyPublishers.ofString(body)));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(server().resolve(path)).timeout(ANSWER).header("Accept", "application/json");
+    }
+
+    private Optional<Reply> send(HttpRequest.Builder request) throws InterruptedException {
+        long begin = System.nanoTime();
+        try {
+            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+            Reply reply = new Reply(response.statusCode(), response.body());
+            availability.add(begin, System.nanoTime(), reply.isPage());
+            return Optional.of(reply);
+        } catch (IOException unanswered) {
+            availability.add(begin, System.nanoTime(), false);
+            next();
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Reads an object or a list, and repeats the request until a server answers it.
+     *
+     * @throws IllegalStateException if none does for two minutes
+     */
+    public JsonNode read(String path) throws InterruptedException {
+        return insist("GET", path, "", 0).json();
+    }
+
+    /** As {@link #read}, creates an object, unless an earlier attempt without an answer has created it. */
+    public void create(String collection, String body) throws InterruptedException {
+        insist("POST", collection, body, CONFLICT);
+    }
+
+    /** As {@link #read}, deletes an object if it exists. */
+    public void delete(String path) throws InterruptedException {
+        insist("DELETE", path, "", NOT_FOUND);
+    }
+
+    /** @param alsoDone the code of the error after which nothing is left to do */
+    private Reply insist(String method, String path, String body, int alsoDone) throws InterruptedException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            Optional<Reply> reply = body.isEmpty() ? send(method, path) : send(method, path, "application/json", body);
+            if (reply.isPresent() && (reply.get().isDone() || reply.get().code() == alsoDone)) {
+                return reply.get();
+            }
+            if (System.nanoTime() > end) {
+                throw new IllegalStateException(method + ' ' + path + " is not answered: " + reply + ' ' + body);
+            }
+            pause();
+        }
+    }
+
+    /** Waits a moment before the next question. */
+    public static void pause() throws InterruptedException {
+        new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Opens a streaming response. */
+    public HttpResponse<InputStream> open(String path) throws IOException, InterruptedException {
+        return http.send(request(path).build(), BodyHandlers.ofInputStream());
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

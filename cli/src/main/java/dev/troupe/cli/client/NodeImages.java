@@ -1,0 +1,97 @@
+package dev.troupe.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.apiserver.node.NodeAddress;
+import dev.troupe.apiserver.node.NodePeer;
+import dev.troupe.node.server.KubeletServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Sends image archives to the nodes of a cluster, not through the API: each node accepts them on its own port. */
+public final class NodeImages implements AutoCloseable {
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+    private static final int OK = 200;
+
+    private final ApiHttpClient http;
+    private final Map<String, URI> addresses = new LinkedHashMap<>();
+
+    private NodeImages(ApiHttpClient http) {
+        this.http = http;
+    }
+
+    /** Gets the nodes from the API. */
+    public static NodeImages of(Credentials credentials) throws IOException {
+        NodeImages nodes = new NodeImages(new ApiHttpClient(credentials.tls(), CONNECT_LIMIT));
+        JsonNode list = nodes.ask(HttpRequest.newBuilder(credentials.server().resolve("/api/v1/nodes")));
+        for (JsonNode node : list.path("items")) {
+            NodeAddress address = NodeAddress.of(node);
+            nodes.addresses.put(
+                    node.at("/metadata/name").asText(),
+                    URI.create("https://" + address.host() + ':' + address.port() + KubeletServer.IMAGES_PATH));
+        }
+        return nodes;
+    }
+
+    /** The nodes' names. */
+    public Set<String> names() {
+        return Collections.unmodifiableSet(addresses.keySet());
+    }
+
+    /**
+     * Sends an archive to a node and waits until the node can use its images.
+     *
+     * @return their full names
+     * @throws IOException if the node refuses it or cannot be reached, with the reason
+     */
+    public List<String> load(String node, Path archive) throws IOException {
+        URI address = addresses.get(node);
+        if (address == null) {
+            throw new IOException("there is no node " + node);
+        }
+        check(node, address);
+        List<String> names = new ArrayList<>();
+        ask(HttpRequest.newBuilder(address).POST(HttpRequest.BodyPublishers.ofFile(archive)))
+                .path("images")
+                .forEach(name -> names.add(name.asText()));
+        return names;
+    }
+
+    /** Ensures that the right node of the cluster answers there; the connection is kept for the archive. */
+    private void check(String node, URI address) throws IOException {
+        HttpResponse<Void> health =
+                http.send(HttpRequest.newBuilder(address.resolve("/healthz")), HttpResponse.BodyHandlers.discarding());
+        if (!NodePeer.isOf(health.sslSession().orElse(null), node)) {
+            throw new IOException("the server at " + address.getAuthority() + " is not the node " + node);
+        }
+    }
+
+    private JsonNode ask(HttpRequest.Builder request) throws IOException {
+        try {
+            HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            JsonNode answer = Json.read(response.body());
+            if (response.statusCode() != OK) {
+                throw new IOException(answer.path("message").asText("HTTP status " + response.statusCode()));
+            }
+            return answer;
+        } catch (UncheckedIOException e) {
+            throw new IOException(request.build().uri() + " did not return JSON", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.troupe.cli.client;
+
+import dev.troupe.api.Failures;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The health of a control node's parts, from {@code /readyz?verbose}.
+ *
+ * @param ok the healthy parts
+ * @param failing the other parts
+ * @param trouble why the node has not answered; empty if it has
+ */
+public record Readiness(List<String> ok, List<String> failing, String trouble) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final String OK = "[+]";
+    private static final String FAILING = "[-]";
+
+    /** Asks the node whose API is served at {@code server}, as the administrator. */
+    public static Readiness of(Credentials credentials, URI server) {
+        try (ApiHttpClient http = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(server.resolve("/readyz?verbose")).timeout(TIMEOUT);
+            return read(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        } catch (IOException e) {
+            return new Readiness(List.of(), List.of(), "no answer: " + Failures.text(e));
+        }
+    }
+
+    /** Reads a report; each line begins with the health of one part. */
+    static Readiness read(String report) {
+        List<String> ok = new ArrayList<>();
+        List<String> failing = new ArrayList<>();
+        for (String line : report.lines().toList()) {
+            String part = line.replaceFirst("^\\[.]", "").replaceFirst(" .*", "");
+            if (line.startsWith(OK)) {
+                ok.add(part);
+            } else if (line.startsWith(FAILING)) {
+                failing.add(part);
+            }
+        }
+        return new Readiness(ok, failing, "");
+    }
+
+    /** Whether the node has answered and all parts are healthy. */
+    public boolean isReady() {
+        return trouble.isEmpty() && failing.isEmpty();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.cli.history.HistoryClient;
+import dev.troupe.cli.history.SecretKeysFile;
+import dev.troupe.host.file.DurableFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe backup}. */
+@Command(name = "backup", description = "Writes a copy of the cluster's whole journal to a file.")
+public final class BackupCommand implements Callable<Integer> {
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The file. FILE.keys, which decrypts its Secrets, is written beside it.")
+    private Path file = Path.of("troupe.backup");
+
+    @Override
+    public Integer call() throws IOException {
+        Path target = file.toAbsolutePath();
+        Path keys = SecretKeysFile.of(target);
+        write(where.directory().kubeconfig(), target, keys);
+        System.err.println(keys + " decrypts the Secrets in the backup. Keep it in another place than the backup.");
+        System.out.println(target + ": " + Files.size(target) + " bytes");
+        return 0;
+    }
+
+    /** Writes a backup and the keys of its Secrets. */
+    static void write(Path kubeconfig, Path target, Path keys) throws IOException {
+        try (HistoryClient client = new HistoryClient(kubeconfig)) {
+            write(client, "secret-keys", keys);
+            write(client, "backup", target);
+        }
+    }
+
+    private static void write(HistoryClient client, String what, Path target) throws IOException {
+        try (InputStream source = client.open("GET", what, Map.of())) {
+            DurableFiles.write(target, DurableFiles.Access.PRIVATE, source::transferTo);
+        }
+    }
+}

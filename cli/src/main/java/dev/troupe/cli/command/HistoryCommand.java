@@ -1,0 +1,79 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.cli.history.HistoryClient;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe history}. */
+@Command(
+        name = "history",
+        description = "Shows the history of one object, or of a whole namespace: who changed what, and how.",
+        subcommands = {HistoryStatusCommand.class, HistoryCompactCommand.class, RotateSecretKeyCommand.class})
+public final class HistoryCommand implements Callable<Integer> {
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
+
+    @Parameters(
+            paramLabel = "KIND/NAME",
+            arity = "0..1",
+            description = "The object, as for kubectl: pod/web, deploy/web.")
+    private String object = "";
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "The object's namespace (default: default). Without an object, shows all changes in it.")
+    private @Nullable String namespace;
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            split = ",",
+            description = "With a namespace: only objects of these kinds.")
+    private List<String> kinds = List.of();
+
+    @Option(names = "--from", paramLabel = "MOMENT", description = "Omits earlier events.")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "MOMENT", description = "Omits later events.")
+    private @Nullable String to;
+
+    @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json, one event a line.")
+    private String format = "";
+
+    @Override
+    public Integer call() throws IOException {
+        if (object.isEmpty() && namespace == null) {
+            throw new IllegalArgumentException(
+                    "no object given: use troupe history KIND/NAME, troupe history -n NAMESPACE, or troupe history"
+                            + " status or compact");
+        }
+        if (!object.isEmpty() && !kinds.isEmpty()) {
+            throw new IllegalArgumentException("--kind selects objects of a namespace; omit it, or " + object);
+        }
+        String place = namespace == null ? "default" : namespace;
+        Map<String, String> query = new LinkedHashMap<>();
+        ReplayCommand.put(query, "object", object.isEmpty() ? null : object);
+        query.put("namespace", place);
+        ReplayCommand.put(query, "kind", kinds.isEmpty() ? null : String.join(",", kinds));
+        ReplayCommand.put(query, "from", from);
+        ReplayCommand.put(query, "to", to);
+        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+            if (ReplayCommand.tell(client, query, format)) {
+                return 0;
+            }
+        }
+        String what = object.isEmpty() ? "namespace " + place : object + " (namespace " + place + ", if namespaced)";
+        System.err.println("troupe: there is no history of " + what
+                + (from == null && to == null ? "" : " between these moments"));
+        return 1;
+    }
+}

@@ -1,0 +1,206 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.api.codec.TextFile;
+import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.cli.join.Initialization;
+import dev.troupe.cli.join.NodeSettings;
+import dev.troupe.cli.join.ServerAddress;
+import dev.troupe.cli.join.TimeToLive;
+import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.vxlan.plan.Vtep;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code troupe init}. */
+@Command(
+        name = "init",
+        description = "Makes this machine the first node of a new cluster.",
+        mixinStandardHelpOptions = true)
+public final class InitCommand implements Callable<Integer> {
+    @Mixin
+    private MachineOptions machine = new MachineOptions();
+
+    @Option(
+            names = "--pod-network-cidr",
+            paramLabel = "CIDR",
+            defaultValue = "10.17.0.0/16",
+            description = "The address range of pods; each node gets a part of it (default: ${DEFAULT-VALUE}).")
+    private String podCidr = "10.17.0.0/16";
+
+    @Option(
+            names = "--node-cidr-mask-size",
+            paramLabel = "BITS",
+            defaultValue = "24",
+            description = "The prefix length of each node's part, from 16 to 28 (default: ${DEFAULT-VALUE}).")
+    private int nodePrefix;
+
+    @Option(
+            names = "--vxlan-id",
+            paramLabel = "NUMBER",
+            defaultValue = "4242",
+            description = "The VXLAN network identifier (VNI), below 2^24 (default: ${DEFAULT-VALUE}).")
+    private int vxlanId;
+
+    @Option(
+            names = "--vxlan-port",
+            paramLabel = "PORT",
+            defaultValue = "4789",
+            description = "The UDP port of VXLAN on all nodes (default: ${DEFAULT-VALUE}).")
+    private int vxlanPort;
+
+    @Option(
+            names = {"--service-cidr", "--services-cidr"},
+            paramLabel = "CIDR",
+            defaultValue = "10.96.0.0/12",
+            description = "The address range of Services (default: ${DEFAULT-VALUE}).")
+    private String serviceCidr = "10.96.0.0/12";
+
+    @Option(
+            names = "--control-plane-endpoint",
+            paramLabel = "HOST[:PORT]",
+            description = "A name or address for the API that does not depend on a single control node.")
+    private @Nullable String endpoint;
+
+    @Option(
+            names = "--announce-endpoint",
+            description = "The endpoint is a free address in the nodes' own network. One control node at a time has it,"
+                    + " and another one takes it over after a failure.")
+    private boolean announceEndpoint;
+
+    @Option(
+            names = "--apiserver-cert-extra-sans",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Further names and addresses for the API's certificate.")
+    private List<String> certificateNames = new ArrayList<>();
+
+    @Option(
+            names = "--upload-certs",
+            description = "Also creates a token for control nodes, which is valid for two hours.")
+    private boolean uploadCerts;
+
+    @Option(
+            names = "--database",
+            paramLabel = "URL",
+            defaultValue = "embedded",
+            description = "Your PostgreSQL, jdbc:postgresql://…, which several control nodes need; or embedded"
+                    + " (the default), a private one in this node.")
+    private String database = "embedded";
+
+    @Option(names = "--database-user", paramLabel = "ROLE", description = "The database role.")
+    private String databaseUser = "";
+
+    @Option(names = "--database-password-file", paramLabel = "FILE", description = "A file with its password.")
+    private @Nullable Path databasePasswordFile;
+
+    @Option(
+            names = "--allow-insecure-database",
+            description = "Accepts a URL with which nodes do not verify the database's certificate.")
+    private boolean insecureDatabase;
+
+    @Option(names = "--token", paramLabel = "TOKEN", description = "The bootstrap token (default: a random one).")
+    private @Nullable String token;
+
+    @Option(
+            names = "--token-ttl",
+            paramLabel = "TIME",
+            defaultValue = "24h0m0s",
+            description = "How long it is valid; 0 for ever (default: ${DEFAULT-VALUE}).")
+    private String tokenLife = "24h0m0s";
+
+    @Override
+    public Integer call() throws IOException {
+        Initialization.Options options = options();
+        Initialization initialization = new Initialization(options);
+        List<Path> files = initialization.files();
+        if (!machine.passes(options.machine(), files)) {
+            return 1;
+        }
+        DatabaseCheck.run(options.database());
+        if (machine.dryRun()) {
+            files.forEach(file -> System.out.println("[dryrun] Would write " + file));
+            return 0;
+        }
+        say(options.machine(), initialization.run(Instant.now()));
+        return 0;
+    }
+
+    private Initialization.Options options() throws IOException {
+        List<String> roles =
+                machine.roles().isEmpty() ? List.of(JoinRequest.CONTROL, JoinRequest.WORKER) : machine.roles();
+        if (!database.equals("embedded") && !database.startsWith("jdbc:postgresql:")) {
+            throw new IllegalArgumentException("--database " + database + ": must be embedded or jdbc:postgresql://…");
+        }
+        if (!database.equals("embedded")) {
+            DatabaseAdvice.onPassword(database).ifPresent(System.err::println);
+            DatabaseAdvice.requireProof(database, insecureDatabase);
+        }
+        if (uploadCerts && database.equals("embedded")) {
+            throw new IllegalArgumentException("--upload-certs is for several control nodes, which need"
+                    + " a common database: set it with --database jdbc:postgresql://…");
+        }
+        Path passwordFile = databasePasswordFile;
+        return new Initialization.Options(
+                machine.machine(roles),
+                ClusterCidr.parse(podCidr, nodePrefix),
+                serviceCidr(),
+                overlay(),
+                Optional.ofNullable(endpoint).map(ServerAddress::parse),
+                announceEndpoint,
+                certificateNames,
+                new NodeSettings.Database(
+                        database,
+                        databaseUser,
+                        passwordFile == null ? "" : TextFile.read(passwordFile).strip()),
+                token == null ? null : BootstrapToken.parse(token),
+                TimeToLive.parse(tokenLife),
+                uploadCerts);
+    }
+
+    private NodeCredentials.Overlay overlay() {
+        Vtep.requireNumbers(vxlanId, vxlanPort);
+        return new NodeCredentials.Overlay(vxlanId, vxlanPort);
+    }
+
+    private String serviceCidr() {
+        if (!serviceCidr.matches("\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}/([89]|1\\d|2\\d)")) {
+            throw new IllegalArgumentException("--service-cidr " + serviceCidr + ": must be an IPv4 range, /8 to /29");
+        }
+        return serviceCidr;
+    }
+
+    private static void say(NodeSettings.Machine machine, Initialization.Made made) {
+        String config = machine.layout().config().toString();
+        System.out.printf("""
+
+            This machine is set up as the control node %1$s. Start it:
+
+              systemctl enable --now troupe
+
+            To use the cluster, as a regular user:
+
+              mkdir -p $HOME/.kube
+              sudo cp -i %2$s/admin.conf $HOME/.kube/config
+              sudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+            Once it runs, run this command on other machines to join them, as root:
+
+              %3$s
+            """, machine.name(), config, made.workerCommand());
+        made.controlCommand()
+                .ifPresent(command -> System.out.printf(
+                        "%nand this one on control nodes, within two hours; they get the CA's key:%n%n  %s%n",
+                        command));
+    }
+}

@@ -1,0 +1,130 @@
+package dev.troupe.cli.command;
+
+import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.node.ContainerShutdown;
+import dev.troupe.node.NodeAgentSettings;
+import dev.troupe.node.adapter.ContainerdProcess;
+import dev.troupe.node.adapter.ContainerdSettings;
+import dev.troupe.node.adapter.CriRuntime;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.server.ShutdownSocket;
+import dev.troupe.server.dns.StandInProcess;
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code troupe node-shutdown FILE}: stops what would outlive a node's JVM, if its machine shuts down. The systemd unit
+ * calls it whenever the node stops: with {@code --pods} while the JVM still runs, and again after its end.
+ */
+@Command(name = "node-shutdown", hidden = true, description = "Stops a node's containers if its machine shuts down.")
+public final class NodeShutdownCommand implements Callable<Integer> {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeShutdownCommand.class);
+
+    /** For containers that containerd could not stop. */
+    private static final Duration LAST_GRACE = Duration.ofSeconds(10);
+
+    /** For containerd and the database. */
+    private static final Duration AFTER_PODS = Duration.ofMinutes(2);
+
+    @Option(names = "--pods", description = "Only ask the running node to stop its pods.")
+    private boolean pods;
+
+    @Parameters(paramLabel = "FILE", description = "The node's configuration.")
+    private Path file = Path.of("node.conf");
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!machineShutsDown()) {
+            return 0;
+        }
+        Config config = NodeFile.settings(file);
+        NodeAgentSettings settings = NodeAgentSettings.of(config.getConfig("troupe.node"));
+        Duration limit = ContainerShutdown.longest(settings);
+        extendTimeout(limit.plus(AFTER_PODS));
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        if (pods) {
+            Future<?> stopped = threads.submit(() -> {
+                ShutdownSocket.request(config);
+                return null;
+            });
+            await(stopped, limit, "the node has not stopped its pods");
+            return 0;
+        }
+        try {
+            stopContainers(config, settings, threads);
+            StandInProcess.of(config).end();
+        } finally {
+            EmbeddedPostgres.stopRunning(Path.of(config.getString("troupe.persistence.embedded.directory")));
+        }
+        return 0;
+    }
+
+    /** systemctl asks process 1 directly, without logind or D-Bus. */
+    private static boolean machineShutsDown() throws IOException {
+        return Subprocess.run("systemctl", "is-system-running").output().strip().equals("stopping");
+    }
+
+    /** The unit's own time limit is for a JVM that hangs, and knows nothing of the node's settings. */
+    private static void extendTimeout(Duration limit) {
+        String socket = System.getenv("NOTIFY_SOCKET");
+        if (socket == null) {
+            return;
+        }
+        try {
+            Subprocess.output(
+                    "env",
+                    "NOTIFY_SOCKET=" + socket,
+                    "systemd-notify",
+                    "EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(limit));
+        } catch (IOException e) {
+            LOG.warn("cannot ask systemd for more time: {}", Failures.text(e));
+        }
+    }
+
+    private static void stopContainers(Config config, NodeAgentSettings settings, ExecutorService threads)
+            throws InterruptedException {
+        Path folder = Path.of(config.getString("troupe.machine.data")).resolve("containerd");
+        if (!Files.exists(folder)) {
+            return;
+        }
+        ContainerdSettings containerd = ContainerdSettings.ofThisHost(folder);
+        try (CriRuntime runtime = new CriRuntime(containerd.socket())) {
+            await(
+                    new ContainerShutdown(settings, runtime, InstantSource.system(), threads)
+                            .run()
+                            .toCompletableFuture(),
+                    ContainerShutdown.longest(settings),
+                    "containerd has not stopped the containers");
+        }
+        new ContainerdProcess(containerd).stopGracefully(LAST_GRACE);
+    }
+
+    /** The machine goes down in any case, so the next step follows also after a failure. */
+    private static void await(Future<?> step, Duration limit, String failure) throws InterruptedException {
+        try {
+            step.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            LOG.warn("{}: {}", failure, Failures.text(e));
+        } catch (TimeoutException e) {
+            LOG.warn("{} within {} s", failure, limit.toSeconds());
+        }
+    }
+}

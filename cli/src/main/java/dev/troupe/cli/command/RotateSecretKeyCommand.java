@@ -1,0 +1,25 @@
+package dev.troupe.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.history.HistoryClient;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code troupe history rotate-secret-key}. */
+@Command(name = "rotate-secret-key", description = "Encrypts all Secrets in the database with a new key.")
+public final class RotateSecretKeyCommand implements Callable<Integer> {
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
+
+    @Override
+    public Integer call() throws IOException {
+        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+            JsonNode done = client.document("POST", "secret-keys", Map.of());
+            System.out.println("encrypted " + done.path("rows").asLong() + " rows with a new key");
+        }
+        return 0;
+    }
+}

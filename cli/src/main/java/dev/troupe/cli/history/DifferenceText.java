@@ -1,0 +1,65 @@
+package dev.troupe.cli.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.host.terminal.TerminalText;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The differences between two states, as text for humans:
+ *
+ * <pre>
+ * ~ deployments.apps/default/web
+ *     spec.replicas: 1 → 3
+ * </pre>
+ */
+public final class DifferenceText {
+    private int added;
+    private int removed;
+    private int changed;
+
+    /** @param line a line of {@code /troupe/diff} */
+    public String add(JsonNode line) {
+        String object = TerminalText.line(StoryLine.object(line));
+        return switch (line.path("change").asText()) {
+            case "added" -> {
+                added++;
+                yield "+ " + object;
+            }
+            case "removed" -> {
+                removed++;
+                yield "- " + object;
+            }
+            default -> {
+                changed++;
+                StringJoiner lines = new StringJoiner("\n    ", "~ " + object + "\n    ", "");
+                line.path("fields").forEach(field -> lines.add(TerminalText.line(field(field))));
+                yield lines.toString();
+            }
+        };
+    }
+
+    /** How many objects differ. */
+    public String summary() {
+        return added + removed + changed == 0
+                ? "no differences"
+                : added + " added, " + removed + " removed, " + changed + " changed";
+    }
+
+    private static String field(JsonNode field) {
+        String path = field.path("path").asText();
+        JsonNode before = field.get("before");
+        JsonNode after = field.get("after");
+        if (before == null) {
+            return "+ " + path + ": " + value(after);
+        }
+        return after == null ? "- " + path + ": " + value(before) : path + ": " + value(before) + " → " + value(after);
+    }
+
+    private static String value(@Nullable JsonNode value) {
+        if (value == null) {
+            return "";
+        }
+        return StoryLine.shortened(value.isTextual() && !value.asText().isEmpty() ? value.asText() : value.toString());
+    }
+}

@@ -1,0 +1,88 @@
+package dev.troupe.cli.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.cli.client.ApiAnswer;
+import dev.troupe.cli.client.ApiHttpClient;
+import dev.troupe.cli.client.Credentials;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Requests a cluster's history from its API. */
+public final class HistoryClient implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+    private static final int OK = 200;
+
+    private final Credentials credentials;
+    private final ApiHttpClient http;
+
+    /** @param kubeconfig identifies the cluster and the user */
+    public HistoryClient(Path kubeconfig) throws IOException {
+        this.credentials = Credentials.read(kubeconfig);
+        this.http = new ApiHttpClient(credentials.tls(), CONNECT_TIMEOUT);
+    }
+
+    /**
+     * Requests JSON lines and passes them on as they arrive.
+     *
+     * @param what the path below {@code /troupe/}
+     * @throws IOException if the cluster refuses, with its message, or the response is incomplete
+     */
+    public void lines(String what, Map<String, String> query, Consumer<JsonNode> each) throws IOException {
+        try (BufferedReader reader =
+                new BufferedReader(new InputStreamReader(open("GET", what, query), StandardCharsets.UTF_8))) {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                each.accept(Json.read(line));
+            }
+        } catch (UncheckedIOException e) {
+            throw new IOException("the response is incomplete", e);
+        }
+    }
+
+    /** The single document in the response to a request. */
+    public JsonNode document(String method, String what, Map<String, String> query) throws IOException {
+        try (InputStream body = open(method, what, query)) {
+            return Json.read(body.readAllBytes());
+        }
+    }
+
+    /** The bytes of a response; closing them ends the request. */
+    public InputStream open(String method, String what, Map<String, String> query) throws IOException {
+        String parameters = query.entrySet().stream()
+                .map(e -> e.getKey() + '=' + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&", "?", ""));
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        credentials.server().resolve("/troupe/" + what + parameters))
+                .method(method, HttpRequest.BodyPublishers.noBody());
+        HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        if (response.statusCode() != OK) {
+            throw new IOException(refusal(response));
+        }
+        return response.body();
+    }
+
+    private static String refusal(HttpResponse<InputStream> response) throws IOException {
+        try (InputStream body = response.body()) {
+            byte[] bytes = body.readAllBytes();
+            return ApiAnswer.of(response.statusCode(), response.headers(), bytes)
+                    .message();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

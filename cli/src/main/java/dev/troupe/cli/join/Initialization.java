@@ -1,0 +1,175 @@
+package dev.troupe.cli.join;
+
+import dev.troupe.api.IpNetwork;
+import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.cluster.join.InitialBootstrapTokens;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.network.HostAddress;
+import dev.troupe.pki.Kubeconfig;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
+import dev.troupe.pki.PublicKeyHash;
+import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.server.network.MachineNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a machine the first node of a new cluster. */
+public final class Initialization {
+    /** How long a token for control nodes is valid; kubeadm's uploaded certificates have the same lifetime. */
+    static final Duration CONTROL_TOKEN_LIFE = Duration.ofHours(2);
+
+    private static final String CLUSTER = "troupe";
+
+    private final Options options;
+
+    public Initialization(Options options) {
+        this.options = options;
+    }
+
+    /**
+     * The options of {@code troupe init}.
+     *
+     * @param podRange the addresses of all pods
+     * @param serviceCidr the range of cluster IPs
+     * @param overlay VNI and UDP port of the pod network
+     * @param endpoint a name or address for the API that does not depend on a single control node
+     * @param announced whether the control nodes announce the endpoint's address
+     * @param certificateNames further names in the API's certificate
+     * @param token the token for workers; a random one if it is missing
+     * @param tokenLife zero for no end
+     * @param controlToken whether to create a token for control nodes too
+     */
+    public record Options(
+            NodeSettings.Machine machine,
+            ClusterCidr podRange,
+            String serviceCidr,
+            NodeCredentials.Overlay overlay,
+            Optional<ServerAddress> endpoint,
+            boolean announced,
+            List<String> certificateNames,
+            NodeSettings.Database database,
+            @Nullable BootstrapToken token,
+            Duration tokenLife,
+            boolean controlToken) {
+        public Options {
+            if (!machine.control()) {
+                throw new IllegalArgumentException("the first node of a cluster must have the role control");
+            }
+            MachineNetwork.ranges(podRange.toString(), serviceCidr, machine.address())
+                    .check();
+            if (announced) {
+                checkAnnounced(machine, endpoint.orElse(null));
+            }
+            certificateNames = List.copyOf(certificateNames);
+        }
+    }
+
+    private static void checkAnnounced(NodeSettings.Machine machine, @Nullable ServerAddress endpoint) {
+        boolean fits = endpoint != null
+                && HostAddress.isAddress(endpoint.host())
+                && !endpoint.host().equals(machine.address())
+                && endpoint.port() == machine.apiPort();
+        if (!fits) {
+            throw new IllegalArgumentException("--announce-endpoint needs --control-plane-endpoint with an IPv4 address"
+                    + " of the nodes' own network that no machine has, and the port " + machine.apiPort() + ", not "
+                    + (endpoint == null ? "none" : endpoint));
+        }
+    }
+
+    /**
+     * The result.
+     *
+     * @param server the address of the API
+     * @param workerCommand joins a worker
+     * @param controlCommand joins a control node, if that token was requested
+     */
+    public record Made(ServerAddress server, String workerCommand, Optional<String> controlCommand) {}
+
+    /** The node's configuration. */
+    NodeSettings settings() {
+        List<String> names = new ArrayList<>(options.certificateNames());
+        options.endpoint().map(ServerAddress::host).ifPresent(names::add);
+        names.add(IpNetwork.parse(options.serviceCidr()).address(1).toString()); // of the Service kubernetes
+        return new NodeSettings(
+                options.machine(),
+                options.podRange().subnet(1).toString(),
+                new NodeCredentials.Network(
+                        options.podRange().toString(),
+                        options.podRange().nodePrefix(),
+                        options.serviceCidr(),
+                        options.overlay(),
+                        options.endpoint().map(ServerAddress::toString).orElse(""),
+                        options.announced(),
+                        names.stream().distinct().toList()),
+                List.of(),
+                options.database());
+    }
+
+    /** The files that will be written, for a dry run. */
+    public List<Path> files() {
+        NodeDirectories layout = options.machine().layout();
+        List<Path> files = new ArrayList<>(List.of(layout.nodeConf(), layout.adminConf(), layout.firstTokens()));
+        for (String name : List.of("ca", "server", "admin", "node")) {
+            files.add(layout.pki().resolve(name + ".crt"));
+            files.add(layout.pki().resolve(name + ".key"));
+        }
+        return files;
+    }
+
+    /** Writes all files. */
+    public Made run(Instant now) throws IOException {
+        NodeDirectories layout = options.machine().layout();
+        DurableFiles.createDirectories(layout.config());
+        Pki pki = Pki.open(
+                layout.pki(),
+                List.of(options.machine().address()),
+                List.of(options.machine().name()),
+                now);
+        NodeIdentity.open(
+                layout.pki(),
+                pki.authority(),
+                options.machine().name(),
+                List.of(options.machine().address()),
+                NodeIdentity.Role.CONTROL,
+                now);
+        ServerAddress server = options.endpoint()
+                .orElseGet(() -> new ServerAddress(
+                        options.machine().address(), options.machine().apiPort()));
+        Kubeconfig.write(layout.adminConf(), CLUSTER, server.uri("").toString(), pki);
+        SettingsFile.write(layout.nodeConf(), settings().settings());
+        return tokens(layout, server, PublicKeyHash.of(pki.authority().self().certificate()), now);
+    }
+
+    private Made tokens(NodeDirectories layout, ServerAddress server, PublicKeyHash authority, Instant now)
+            throws IOException {
+        BootstrapToken worker = options.token() == null ? BootstrapToken.random() : options.token();
+        List<BootstrapTokenSecret> tokens = new ArrayList<>(List.of(new BootstrapTokenSecret(
+                worker,
+                "The token that troupe init made.",
+                TimeToLive.end(options.tokenLife(), now),
+                List.of(BootstrapTokenSecret.AUTHENTICATION, "signing"),
+                List.of(BootstrapTokenSecret.NODE_GROUP))));
+        Optional<String> controlCommand = Optional.empty();
+        if (options.controlToken()) {
+            BootstrapToken control = BootstrapToken.random();
+            tokens.add(new BootstrapTokenSecret(
+                    control,
+                    "The token for control nodes that troupe init made.",
+                    TimeToLive.end(CONTROL_TOKEN_LIFE, now),
+                    List.of(BootstrapTokenSecret.AUTHENTICATION),
+                    List.of(BootstrapTokenSecret.NODE_GROUP, BootstrapTokenSecret.CONTROL_GROUP)));
+            controlCommand = Optional.of(JoinCommandLine.text(server, control, authority, true));
+        }
+        InitialBootstrapTokens.write(layout.firstTokens(), tokens);
+        return new Made(server, JoinCommandLine.text(server, worker, authority, false), controlCommand);
+    }
+}

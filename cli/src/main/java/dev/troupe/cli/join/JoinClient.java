@@ -1,0 +1,158 @@
+package dev.troupe.cli.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.pki.PublicKeyHash;
+import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.protocol.join.NodeCredentials;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Sends this machine's request to join a cluster. */
+final class JoinClient {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
+    private static final int CREATED = 201;
+    private static final int UNAUTHORIZED = 401;
+
+    /** The answers of a cluster that starts or is busy. A repeated request gets the same subnet. */
+    private static final Set<Integer> LATER = Set.of(429, 503, 504);
+
+    private final ServerAddress server;
+    private final BootstrapToken token;
+    private final Set<PublicKeyHash> hashes;
+    private final Duration patience;
+
+    /** @param patience how long to retry while the cluster does not answer */
+    JoinClient(ServerAddress server, BootstrapToken token, Set<PublicKeyHash> hashes, Duration patience) {
+        if (hashes.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the identity of the cluster can only be verified with the hash of its CA;"
+                            + " give it with --discovery-token-ca-cert-hash");
+        }
+        this.server = server;
+        this.token = token;
+        this.hashes = hashes;
+        this.patience = patience;
+    }
+
+    /** The cluster's response, and the CA that signed its certificate. */
+    record Admitted(NodeCredentials admission, X509Certificate authority) {}
+
+    /** The cluster does not answer, or cannot yet: it may still be starting. */
+    private static final class NotYet extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NotYet(String message, @Nullable IOException cause) {
+            super(message, cause);
+        }
+    }
+
+    /** @throws IOException if the cluster cannot be reached, is not the expected one, or refuses; with the reason */
+    Admitted ask(JoinRequest request) throws IOException, InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        for (boolean first = true; ; first = false) {
+            try {
+                return askOnce(request);
+            } catch (NotYet e) {
+                if (System.nanoTime() + BETWEEN_TRIES.toNanos() > end) {
+                    throw e;
+                }
+                if (first) {
+                    System.out.println(
+                            "[discovery] " + Failures.text(e) + ". Trying again for " + patience.toSeconds() + " s");
+                }
+                Thread.sleep(BETWEEN_TRIES);
+            }
+        }
+    }
+
+    private Admitted askOnce(JoinRequest request) throws IOException, InterruptedException {
+        PinnedCaTrustManager trust = new PinnedCaTrustManager(hashes);
+        HttpResponse<String> response = send(request, trust);
+        if (LATER.contains(response.statusCode())) {
+            throw new NotYet(refusal(response), null);
+        }
+        if (response.statusCode() != CREATED) {
+            throw new IOException(refusal(response));
+        }
+        NodeCredentials admission = NodeCredentials.read(Json.read(response.body()));
+        return new Admitted(admission, trust.found().orElseThrow(() -> new IOException("the server sent no CA")));
+    }
+
+    private HttpResponse<String> send(JoinRequest request, PinnedCaTrustManager trust)
+            throws IOException, InterruptedException {
+        HttpClient client = HttpClient.newBuilder()
+                .sslContext(context(trust))
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .build();
+        try (client) {
+            return client.send(
+                    HttpRequest.newBuilder(server.uri(JoinRequest.PATH))
+                            .timeout(TIMEOUT)
+                            .header("Authorization", "Bearer " + token.text())
+                            .header("Content-Type", "application/json")
+                            .POST(BodyPublishers.ofByteArray(Json.write(request.toJson())))
+                            .build(),
+                    BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw e instanceof ConnectException || e instanceof HttpConnectTimeoutException
+                    ? new NotYet("nothing answers at " + server + "; is the first node started, and its port open?", e)
+                    : new IOException(reason(e), e);
+        }
+    }
+
+    private String reason(IOException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof PinnedCaTrustManager.NotPinned) {
+                return server + ": " + Failures.text(cause);
+            }
+        }
+        return "cannot talk to " + server + ": " + Failures.text(failure);
+    }
+
+    private String refusal(HttpResponse<String> response) {
+        if (response.statusCode() == UNAUTHORIZED) {
+            return "the cluster at " + server + " does not accept the token " + token.id()
+                    + ": it has expired, was deleted, or never existed. Create another on a control node:"
+                    + " troupe token create --print-join-command";
+        }
+        try {
+            JsonNode body = Json.read(response.body());
+            ApiException status = ApiException.fromStatus(body);
+            return "the cluster at " + server + " refuses: " + status.text() + " (" + status.code() + " "
+                    + status.reason() + ")";
+        } catch (UncheckedIOException notJson) {
+            return "the server at " + server + " answers " + response.statusCode() + ": it is not a Troupe server";
+        }
+    }
+
+    private static SSLContext context(PinnedCaTrustManager trust) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
+    }
+}

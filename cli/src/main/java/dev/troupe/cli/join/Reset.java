@@ -1,0 +1,122 @@
+package dev.troupe.cli.join;
+
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.file.KubeletLink;
+import dev.troupe.node.adapter.ContainerdProcess;
+import dev.troupe.node.adapter.ContainerdSettings;
+import dev.troupe.node.adapter.ControlGroups;
+import dev.troupe.node.adapter.NodeCgroup;
+import dev.troupe.node.log.LogMountPoints;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.server.ShutdownSocket;
+import dev.troupe.server.dns.StandInProcess;
+import dev.troupe.server.network.HostNetwork;
+import dev.troupe.server.settings.NodeFile;
+import dev.troupe.storage.adapter.LinuxStorage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Removes the files of {@code init} or {@code join}, and all that the node has created since. */
+public final class Reset {
+    private static final Path PROCESSES = Path.of("/proc");
+
+    private final NodeDirectories layout;
+
+    public Reset(NodeDirectories layout) {
+        this.layout = layout;
+    }
+
+    /** The existing files that would be removed. */
+    public List<Path> remains() {
+        Stream<Path> ofWatchdog = Stream.of("watchdog.sh", "watchdog.pid", "lease.until", ShutdownSocket.NAME)
+                .map(layout.run()::resolve);
+        Stream<Path> ofNode = Stream.of(
+                layout.nodeConf(),
+                layout.adminConf(),
+                layout.firstTokens(),
+                layout.pki(),
+                layout.data(),
+                layout.readyFile(),
+                layout.leasePipe());
+        return Stream.concat(ofNode, ofWatchdog)
+                .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    /** The process that runs this node, if it runs. */
+    public Optional<Long> running() {
+        try (Stream<Path> processes = Files.list(PROCESSES)) {
+            return processes
+                    .filter(process -> String.valueOf(process.getFileName()).matches("\\d+"))
+                    .filter(process -> runs(process))
+                    .map(process -> Long.parseLong(String.valueOf(process.getFileName())))
+                    .filter(pid -> pid != ProcessHandle.current().pid())
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean runs(Path process) {
+        try {
+            List<String> words =
+                    List.of(Files.readString(process.resolve("cmdline")).split("\0", -1));
+            return words.contains("node-run")
+                    && words.contains(layout.nodeConf().toString());
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    /** Stops containers, their runtime and the embedded database, and clears the host's network; files stay. */
+    public void stop() throws IOException {
+        new StandInProcess(layout.run()).end();
+        Path containerd = layout.containerd();
+        if (Files.exists(containerd)) {
+            new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).stopWithContainers();
+            ControlGroups.removeTree(Path.of(NodeSettings.CGROUP_ROOT));
+            if (Files.exists(layout.nodeConf())) {
+                HostNetwork.remove(NodeFile.settings(layout.nodeConf()));
+            }
+        }
+        LinuxStorage.release(layout.pods());
+        KubeletLink.to(layout.pods()).remove();
+        new LogMountPoints(layout.pods()).release();
+        EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
+        if (Files.exists(containerd)) {
+            ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));
+        }
+    }
+
+    /** Stops and removes the files. What cannot be stopped keeps its files, so that the next attempt finds it. */
+    public void run() throws IOException {
+        stop();
+        Path containerd = layout.containerd();
+        if (Files.exists(containerd)) {
+            new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).purge();
+        }
+        for (Path path : remains()) {
+            FileTrees.deleteOrEmpty(path);
+        }
+        // A folder that others use too keeps their files.
+        for (Path folder : List.of(layout.config(), layout.run())) {
+            if (isEmptyFolder(folder)) {
+                FileTrees.deleteOrEmpty(folder);
+            }
+        }
+    }
+
+    private static boolean isEmptyFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.findAny().isEmpty();
+        }
+    }
+}

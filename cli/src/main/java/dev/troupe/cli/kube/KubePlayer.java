@@ -1,0 +1,124 @@
+package dev.troupe.cli.kube;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.cli.client.ApiAnswer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+
+/**
+ * Creates the objects of a file. Objects with pods are new; others, which running pods may use, are changed if they
+ * exist, except for volumes, which keep their content.
+ */
+final class KubePlayer {
+    private static final String NAMESPACES = "/api/v1/namespaces";
+
+    private final KubeApi api;
+    private final Set<String> prepared = new HashSet<>();
+    private final List<ManifestTarget> created = new ArrayList<>();
+    private boolean stopped;
+
+    KubePlayer(KubeApi api) {
+        this.api = api;
+    }
+
+    /**
+     * Creates the objects in this order.
+     *
+     * @param owned those that belong to the objects with pods, and are deleted with them
+     * @return the same, with the names that the cluster has chosen
+     * @throws IllegalStateException if an object with pods exists already, before anything is created; or if the
+     *     cluster refuses one
+     */
+    List<ManifestTarget> create(List<ManifestTarget> targets, List<ManifestTarget> owned) {
+        for (ManifestTarget target : targets) {
+            if (target.manifest().isWorkload()
+                    && !target.name().isEmpty()
+                    && api.get(target.path()).ok()) {
+                throw new IllegalStateException(target + " exists already; --replace deletes it and creates it again");
+            }
+        }
+        List<ManifestTarget> made = new ArrayList<>();
+        for (ManifestTarget target : targets) {
+            made.add(make(target));
+        }
+        ArrayNode owners = Json.array();
+        made.stream().filter(target -> target.manifest().isWorkload()).forEach(target -> owners.add(reference(target)));
+        for (ManifestTarget target : owned) {
+            if (isNew(target)) {
+                ObjectNode patch = Json.object();
+                patch.putObject("metadata").set("ownerReferences", owners);
+                api.patch(target.path(), patch).orThrow(target);
+            }
+        }
+        return made;
+    }
+
+    private ObjectNode reference(ManifestTarget target) {
+        JsonNode object = api.get(target.path()).orThrow(target).body();
+        return Json.object()
+                .put("apiVersion", target.manifest().apiVersion())
+                .put("kind", target.kind())
+                .put("name", target.name())
+                .put("uid", object.at("/metadata/uid").asText())
+                .put("blockOwnerDeletion", true);
+    }
+
+    private synchronized boolean isNew(ManifestTarget target) {
+        return created.contains(target);
+    }
+
+    private synchronized ManifestTarget make(ManifestTarget target) {
+        if (stopped) {
+            throw new CancellationException();
+        }
+        prepare(target.namespace());
+        boolean isNew = target.manifest().isWorkload() || target.name().isEmpty();
+        if (target.kind().equals("PersistentVolumeClaim")
+                && !isNew
+                && api.get(target.path()).ok()) {
+            return target;
+        }
+        ApiAnswer answer = (isNew
+                        ? api.create(target.collection(), target.object())
+                        : api.apply(target.path(), target.object()))
+                .orThrow(target);
+        ManifestTarget made = target.named(answer.body());
+        if (answer.created()) {
+            created.add(made);
+        }
+        return made;
+    }
+
+    /** Creates a namespace unless it exists, and waits for the account that pods in it use. */
+    private void prepare(String namespace) {
+        if (namespace.isEmpty() || !prepared.add(namespace)) {
+            return;
+        }
+        String path = NAMESPACES + '/' + namespace;
+        if (api.get(path).missing()) {
+            ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
+            object.putObject("metadata").put("name", namespace);
+            api.create(NAMESPACES, object).orThrow("namespace " + namespace);
+            created.addFirst(new ManifestTarget(new Manifest("--namespace", object), NAMESPACES, ""));
+        }
+        Polling.untilTrue(
+                "the service account of namespace " + namespace,
+                () -> api.get(path + "/serviceaccounts/default").ok());
+    }
+
+    /** Ends the creation. Returns what did not exist before. */
+    synchronized List<ManifestTarget> stop() {
+        stopped = true;
+        return List.copyOf(created);
+    }
+
+    synchronized boolean isStopped() {
+        return stopped;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.troupe.cli.kube;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import java.util.Set;
+
+/**
+ * How far a pod, or a workload with all its pods, has come.
+ *
+ * @param why it has not been started; empty if nothing is wrong
+ */
+record PodStart(Stage stage, String why) implements Comparable<PodStart> {
+    static final PodStart DONE = new PodStart(Stage.STARTED, "");
+    static final PodStart UNDER_WAY = new PodStart(Stage.STARTING, "");
+
+    /** From good to bad. */
+    enum Stage {
+        /** All containers have been started; some may have ended. */
+        STARTED,
+        /** It needs more time, for instance to pull an image. */
+        STARTING,
+        /** It waits for something that may never come, such as a port that another pod uses. */
+        BLOCKED,
+        /** It cannot be started unless somebody changes something. */
+        FAILED
+    }
+
+    /** The reasons of containers that wait after an error. */
+    private static final Set<String> ERRORS = Set.of(
+            "ErrImagePull",
+            "ImagePullBackOff",
+            "ErrImageNeverPull",
+            "InvalidImageName",
+            "CreateContainerConfigError",
+            "CreateContainerError",
+            "RunContainerError",
+            "CrashLoopBackOff");
+
+    /** The reasons of containers whose process never ran. */
+    private static final Set<String> NEVER_RAN = Set.of("StartError", "ContainerCannotRun");
+
+    static PodStart blocked(String why) {
+        return new PodStart(Stage.BLOCKED, why);
+    }
+
+    static PodStart failed(String why) {
+        return new PodStart(Stage.FAILED, why);
+    }
+
+    /** The stage of one pod. */
+    static PodStart of(JsonNode pod) {
+        JsonNode status = pod.path("status");
+        return switch (Json.text(status, "phase")) {
+            case "Running", "Succeeded" -> DONE;
+            case "Failed" -> ended(status);
+            default -> pending(pod, status);
+        };
+    }
+
+    static boolean hasEnded(JsonNode pod) {
+        String phase = Json.text(pod.path("status"), "phase");
+        return phase.equals("Succeeded") || phase.equals("Failed");
+    }
+
+    /** A pod whose containers ran and ended with an error was started, too. */
+    private static PodStart ended(JsonNode status) {
+        boolean ran = false;
+        for (JsonNode container : status.path("containerStatuses")) {
+            JsonNode end = container.path("state").path("terminated");
+            if (NEVER_RAN.contains(Json.text(end, "reason"))) {
+                return failed(Json.text(container, "name") + ": " + reason(end));
+            }
+            ran |= end.hasNonNull("startedAt");
+        }
+        return ran ? DONE : failed(reason(status));
+    }
+
+    private static PodStart pending(JsonNode pod, JsonNode status) {
+        for (String list : new String[] {"initContainerStatuses", "containerStatuses"}) {
+            for (JsonNode container : status.path(list)) {
+                JsonNode waiting = container.path("state").path("waiting");
+                if (ERRORS.contains(Json.text(waiting, "reason"))) {
+                    return failed(Json.text(container, "name") + ": " + reason(waiting));
+                }
+            }
+        }
+        JsonNode scheduled = Conditions.find(pod, "PodScheduled");
+        return Json.text(scheduled, "status").equals("False") ? blocked(reason(scheduled)) : UNDER_WAY;
+    }
+
+    /** The reason and the message of a state or condition. */
+    private static String reason(JsonNode state) {
+        String reason = Json.text(state, "reason");
+        String message = Json.text(state, "message");
+        return message.isEmpty() ? reason : reason.isEmpty() ? message : reason + ": " + message;
+    }
+
+    /** The same about a part of something. */
+    PodStart of(String part) {
+        return why.isEmpty() ? this : new PodStart(stage, part + ": " + why);
+    }
+
+    @Override
+    public int compareTo(PodStart other) {
+        return stage.compareTo(other.stage);
+    }
+}

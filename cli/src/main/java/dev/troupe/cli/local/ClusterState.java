@@ -1,0 +1,133 @@
+package dev.troupe.cli.local;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.protocol.join.JoinRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The stored settings of a local cluster.
+ *
+ * @param id six hexadecimal digits that identify this cluster's objects on the host
+ * @param subnet the private underlay, a /24 in CIDR notation
+ * @param isolated whether nothing outside the underlay is reachable
+ * @param runtime {@code containerd} or {@code simulated}
+ * @param database {@code embedded}, inside the only node or separate for several nodes, or a JDBC URL
+ * @param network of its pods; the default one in clusters of older versions
+ */
+public record ClusterState(
+        String id,
+        String subnet,
+        boolean isolated,
+        String runtime,
+        String database,
+        List<NodeState> nodes,
+        LocalNetwork network) {
+    /** The name of a separate database's host. */
+    public static final String DATABASE_HOST = "database";
+
+    private static final int DATABASE_NUMBER = 0;
+
+    private static final ObjectMapper MAPPER =
+            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+
+    public ClusterState {
+        network = Objects.requireNonNullElse(network, LocalNetwork.USUAL);
+    }
+
+    /** The same with another VTEP. */
+    ClusterState by(String vtep) {
+        return new ClusterState(id, subnet, isolated, runtime, database, nodes, network.by(vtep));
+    }
+
+    /**
+     * A node of a local cluster.
+     *
+     * @param name the node's name in the API
+     * @param address its address on the underlay
+     * @param number from 1
+     * @param worker whether it only runs pods; false in clusters of older versions
+     */
+    public record NodeState(String name, String address, int number, boolean worker) {
+        /** A node that hosts shards, serves the API and runs pods. */
+        NodeState(String name, String address, int number) {
+            this(name, address, number, false);
+        }
+
+        /** The node's roles in its configuration. */
+        List<String> roles() {
+            return worker ? List.of(JoinRequest.WORKER) : List.of(JoinRequest.CONTROL, JoinRequest.WORKER);
+        }
+    }
+
+    /** The nodes that serve the API. */
+    public List<NodeState> controlNodes() {
+        return nodes.stream().filter(node -> !node.worker()).toList();
+    }
+
+    /** The host of the database that the nodes share, if it is the cluster's own and not inside the only node. */
+    public Optional<NodeState> databaseHost() {
+        return database.equals("embedded") && nodes.size() > 1
+                ? Optional.of(new NodeState(
+                        DATABASE_HOST, LocalNetworkBridge.nodeAddress(subnet, DATABASE_NUMBER), DATABASE_NUMBER))
+                : Optional.empty();
+    }
+
+    /** All hosts with their own network namespace. */
+    public List<NodeState> hosts() {
+        List<NodeState> hosts = new ArrayList<>(nodes);
+        databaseHost().ifPresent(hosts::add);
+        return hosts;
+    }
+
+    /** The API's address for clients: the only node's, or one that moves between the nodes. */
+    String apiAddress() {
+        return nodes.size() == 1 ? nodes.getFirst().address() : LocalNetworkBridge.sharedAddress(subnet);
+    }
+
+    NodeState node(String name) {
+        return named(name, nodes);
+    }
+
+    /** A node, or the host of the database. */
+    NodeState host(String name) {
+        return named(name, hosts());
+    }
+
+    private static NodeState named(String name, List<NodeState> hosts) {
+        return hosts.stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no node " + name + " in this cluster; there are "
+                        + hosts.stream().map(NodeState::name).toList()));
+    }
+
+    static Optional<ClusterState> read(Path file) {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(MAPPER.readValue(file.toFile(), ClusterState.class));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    /** Replaces the file atomically. Only its owner may read it: the database's URL may contain a password. */
+    void write(Path file) {
+        try {
+            DurableFiles.write(file, DurableFiles.Access.PRIVATE, MAPPER.writeValueAsString(this));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+}

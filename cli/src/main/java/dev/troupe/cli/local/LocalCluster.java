@@ -1,0 +1,374 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.api.Failures;
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.node.adapter.ControlGroups;
+import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.Kubeconfig;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A cluster on this machine: creates, finds, stops and removes it. */
+public final class LocalCluster {
+    /** The port on which a node serves the API. */
+    public static final int API_PORT = 6443;
+
+    private final ClusterDirectory directory;
+    private final Consumer<String> say;
+
+    /** @param say receives progress messages, a line each */
+    public LocalCluster(ClusterDirectory directory, Consumer<String> say) {
+        this.directory = directory;
+        this.say = say;
+    }
+
+    /** The options of {@code up}. */
+    public record Spec(
+            int nodes, int controlNodes, String database, String runtime, boolean isolated, LocalNetwork network) {
+        public Spec {
+            if (controlNodes < 1 || controlNodes > nodes) {
+                throw new IllegalArgumentException(
+                        "of " + nodes + " nodes " + controlNodes + " cannot be control nodes");
+            }
+        }
+
+        /** In the form of {@code up}'s options. */
+        public String options() {
+            return "--nodes " + nodes + " --control-nodes " + controlNodes + " --runtime " + runtime
+                    + (database.equals("embedded") ? "" : " --database " + database.replaceFirst("\\?.*", "?..."))
+                    + (isolated ? " --isolated" : "")
+                    + network.options();
+        }
+
+        /** The options of an existing cluster. */
+        public static Spec of(ClusterState cluster) {
+            return new Spec(
+                    cluster.nodes().size(),
+                    cluster.controlNodes().size(),
+                    cluster.database(),
+                    cluster.runtime(),
+                    cluster.isolated(),
+                    cluster.network());
+        }
+
+        /** With the default networks. */
+        public Spec(int nodes, int controlNodes, String database, String runtime, boolean isolated) {
+            this(nodes, controlNodes, database, runtime, isolated, LocalNetwork.USUAL);
+        }
+
+        /** All nodes are control nodes. */
+        public Spec(int nodes, String database, String runtime, boolean isolated) {
+            this(nodes, nodes, database, runtime, isolated);
+        }
+
+        /** The same with another VTEP, which can be changed in an existing cluster. */
+        public Spec by(String vtep) {
+            return new Spec(nodes, controlNodes, database, runtime, isolated, network.by(vtep));
+        }
+    }
+
+    /**
+     * A node as this machine sees it; only the API knows whether it is ready.
+     *
+     * @param pid of its JVM, 0 if it does not run
+     * @param since when it runs, empty if it does not
+     */
+    public record NodeStatus(String name, long pid, List<String> role, String address, String since) {}
+
+    /** The cluster in this directory, if one was made. */
+    public Optional<ClusterState> state() {
+        return ClusterState.read(directory.state());
+    }
+
+    /**
+     * The network of this directory's cluster, or of the one that will be created: a /24 in CIDR notation. Its nodes'
+     * addresses end in 99 or less, so a user's own database may have one above.
+     */
+    public String network() {
+        return state().map(ClusterState::subnet).orElseGet(() -> Subnets.choose(directory.id()));
+    }
+
+    /**
+     * Creates the cluster's network, so that other devices can be connected before the nodes start; returns the name of
+     * its bridge, which is also that of the bridge's network namespace.
+     */
+    public String prepare(Spec spec) {
+        LocalNetworkBridge underlay = new LocalNetworkBridge(state().orElseGet(() -> make(spec)));
+        underlay.create();
+        return underlay.bridge();
+    }
+
+    /**
+     * Starts the nodes that do not run, and returns when the API serves and the nodes are Ready.
+     *
+     * @throws IllegalArgumentException if there is a cluster with other options
+     */
+    public void up(Spec spec) {
+        ClusterState cluster =
+                state().orElseGet(() -> make(spec)).by(spec.network().vtep());
+        if (!Spec.of(cluster).equals(spec)) {
+            throw new IllegalArgumentException("the cluster in " + directory.root() + " was made with "
+                    + Spec.of(cluster).options() + ", not with " + spec.options()
+                    + "; that cannot be changed, but troupe down --purge removes it with all its data");
+        }
+        cluster.write(directory.state());
+        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        // The slow steps of a new cluster.
+        AtomicReference<Pki> pki = new AtomicReference<>();
+        together(List.of(
+                () -> connect(cluster, underlay),
+                () -> pki.set(writeCredentials(cluster)),
+                () -> cluster.databaseHost()
+                        .ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).prepare())));
+        cluster.nodes()
+                .forEach(configure(cluster, underlay, Objects.requireNonNull(pki.get()))
+                        .andThen(start(cluster, underlay)));
+        for (NodeState node : cluster.nodes()) {
+            new NodeStart(directory, new NodeProcess(directory, cluster, node, underlay), node, say).await();
+        }
+    }
+
+    private void connect(ClusterState cluster, LocalNetworkBridge underlay) {
+        underlay.create();
+        if (!cluster.isolated()) {
+            new LocalNat(cluster, underlay).create().forEach(say);
+        }
+    }
+
+    /** Starts the database that nodes share, if there is one; returns a function that writes a node's configuration. */
+    Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge underlay) {
+        return configure(cluster, underlay, writeCredentials(cluster));
+    }
+
+    private Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge underlay, Pki pki) {
+        DatabaseAddress database = cluster.databaseHost()
+                .map(host -> new LocalDatabase(directory, cluster, host, underlay).start(pki.authority()))
+                .orElse(null);
+        return node -> {
+            directory.createNode(node.name());
+            ClusterDirectory.close(directory.runtimeDirectory(node.name()));
+            ClusterDirectory.close(directory.nodePki(node.name()));
+            writeIdentity(node, pki.authority());
+            new NodeConfiguration(directory, cluster, node, database).write();
+        };
+    }
+
+    private Consumer<NodeState> start(ClusterState cluster, LocalNetworkBridge underlay) {
+        return node -> new NodeProcess(directory, cluster, node, underlay).start();
+    }
+
+    /** One node of the cluster, to stop and start it, or to simulate failures. */
+    public LocalNode node(String name) {
+        ClusterState cluster = existing();
+        return new LocalNode(this, directory, cluster, cluster.node(name));
+    }
+
+    /**
+     * The database that the nodes share, to stop and start it.
+     *
+     * @throws IllegalStateException if the cluster has no separate database of its own
+     */
+    public LocalDatabase database() {
+        ClusterState cluster = existing();
+        return cluster.databaseHost()
+                .map(host -> new LocalDatabase(directory, cluster, host, new LocalNetworkBridge(cluster)))
+                .orElseThrow(() -> new IllegalStateException("this cluster's nodes share no database of its own"));
+    }
+
+    /** A node, or the host of the database that the nodes share, as a host on the network. */
+    public LocalHost host(String name) {
+        ClusterState cluster = existing();
+        return new LocalHost(cluster, cluster.host(name));
+    }
+
+    /** The file system with the cluster's data, to fill it. */
+    public LocalDisk disk() {
+        return new LocalDisk(directory.data(""));
+    }
+
+    private ClusterState existing() {
+        return state().orElseThrow(
+                        () -> new IllegalStateException("no cluster in " + directory.root() + "; run troupe up first"));
+    }
+
+    /** Starts a node that does not run, and returns when it is Ready. */
+    void start(ClusterState cluster, NodeState node) {
+        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        configure(cluster, underlay).andThen(start(cluster, underlay)).accept(node);
+        new NodeStart(directory, new NodeProcess(directory, cluster, node, underlay), node, say).await();
+    }
+
+    ClusterState make(Spec spec) {
+        String id = directory.id();
+        String subnet = Subnets.choose(id);
+        spec.network().check(subnet, spec.nodes());
+        directory.create(directory.root());
+        List<NodeState> nodes = new ArrayList<>();
+        for (int number = 1; number <= spec.nodes(); number++) {
+            boolean worker = number > spec.controlNodes();
+            nodes.add(new NodeState("node-" + number, LocalNetworkBridge.nodeAddress(subnet, number), number, worker));
+        }
+        ClusterState cluster =
+                new ClusterState(id, subnet, spec.isolated(), spec.runtime(), spec.database(), nodes, spec.network());
+        cluster.write(directory.state());
+        return cluster;
+    }
+
+    private Pki writeCredentials(ClusterState cluster) {
+        List<String> addresses = Stream.concat(
+                        Stream.of(cluster.apiAddress()),
+                        cluster.controlNodes().stream().map(NodeState::address))
+                .distinct()
+                .toList();
+        List<String> names =
+                cluster.controlNodes().stream().map(NodeState::name).toList();
+        try {
+            ClusterDirectory.close(directory.pki());
+            Pki pki = Pki.open(directory.pki(), addresses, names, Instant.now());
+            Kubeconfig.write(directory.kubeconfig(), "troupe", server(cluster), pki);
+            return pki;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the cluster's certificates", e);
+        }
+    }
+
+    private void writeIdentity(NodeState node, CertificateAuthority authority) {
+        try {
+            NodeIdentity.open(
+                    directory.nodePki(node.name()),
+                    authority,
+                    node.name(),
+                    List.of(node.address()),
+                    node.worker() ? NodeIdentity.Role.WORKER : NodeIdentity.Role.CONTROL,
+                    Instant.now());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the certificate of " + node.name(), e);
+        }
+    }
+
+    /** The URL of the API. */
+    public static String server(ClusterState cluster) {
+        return "https://" + cluster.apiAddress() + ":" + API_PORT;
+    }
+
+    /** Stops every process of the cluster; its state stays. */
+    public void down() {
+        ClusterState cluster = state().orElse(null);
+        if (cluster == null) {
+            say.accept("there is no cluster in " + directory.root());
+            return;
+        }
+        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        // Announce it to all before any stops, so that none waits for another to take over its shards.
+        cluster.nodes().forEach(node -> new NodeProcess(directory, cluster, node, underlay).announceDown());
+        together(cluster, node -> new NodeProcess(directory, cluster, node, underlay).stop());
+        together(cluster, node -> {
+            new NodeCleanup(directory, cluster, node).stop();
+            new NodeProcess(directory, cluster, node, underlay).endWatchdog();
+        });
+        ControlGroups.removeTree(Path.of(NodeConfiguration.cgroupRoot(cluster)));
+        cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).stop());
+        ControlGroups.removeTree(Path.of(NodeConfiguration.nodesCgroup(cluster)));
+        if (!cluster.isolated()) {
+            new LocalNat(cluster, underlay).remove();
+        }
+        underlay.remove();
+    }
+
+    private static void together(ClusterState cluster, Consumer<NodeState> act) {
+        together(cluster.nodes().stream()
+                .<Runnable>map(node -> () -> act.accept(node))
+                .toList());
+    }
+
+    /** All at once, even with few processors: the work waits for other processes. */
+    private static void together(List<Runnable> steps) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            CompletableFuture.allOf(steps.stream()
+                            .map(step -> CompletableFuture.runAsync(step, threads))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            throw Failures.cause(e) instanceof RuntimeException why ? why : e;
+        }
+    }
+
+    /** Removes the state of a stopped cluster. */
+    public void purge() {
+        state().ifPresent(cluster -> {
+            for (NodeState node : cluster.nodes()) {
+                new NodeCleanup(directory, cluster, node).purge();
+            }
+            cluster.databaseHost()
+                    .ifPresent(host ->
+                            new LocalDatabase(directory, cluster, host, new LocalNetworkBridge(cluster)).purge());
+            deleteTree(Path.of("/run/troupe", cluster.id()));
+            deleteTree(ClusterDirectory.elsewhere(cluster.id()));
+        });
+        // The state goes last, so that a second attempt still finds the cluster.
+        directory.deleteAllButState();
+        deleteTree(directory.root());
+    }
+
+    /** The current state of the nodes. */
+    public List<NodeStatus> nodes() {
+        return state().map(cluster -> {
+                    LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+                    return cluster.nodes().stream()
+                            .map(node -> status(cluster, node, underlay))
+                            .toList();
+                })
+                .orElse(List.of());
+    }
+
+    private NodeStatus status(ClusterState cluster, NodeState node, LocalNetworkBridge underlay) {
+        NodeProcess process = new NodeProcess(directory, cluster, node, underlay);
+        return new NodeStatus(
+                node.name(),
+                process.running().map(ProcessHandle::pid).orElse(0L),
+                node.roles(),
+                node.address(),
+                process.since().map(Instant::toString).orElse(""));
+    }
+
+    /** Imports an image archive on every node; returns the names of its images. */
+    public Set<String> loadImages(Path archive) {
+        ClusterState cluster = existing();
+        Set<String> names = new TreeSet<>();
+        for (NodeState node : cluster.nodes()) {
+            try {
+                names.addAll(new NodeCleanup(directory, cluster, node).loadImages(archive));
+            } catch (IOException e) {
+                throw new UncheckedIOException(node.name() + " cannot load " + archive + ": " + Failures.text(e), e);
+            }
+        }
+        return names;
+    }
+
+    static void deleteTree(Path root) {
+        try {
+            FileTrees.deleteOrEmpty(root);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + root + ": " + Failures.text(e), e);
+        }
+    }
+}

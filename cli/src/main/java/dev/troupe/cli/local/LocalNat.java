@@ -1,0 +1,72 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.service.adapter.OtherFirewalls;
+import dev.troupe.service.plan.FirewallExceptions;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+
+/**
+ * The route from the underlay to the outside: one masquerade rule in Troupe's own table, exceptions in other firewalls,
+ * and forwarding. Others cannot use it: a machine that forwarded nothing before does not become a router for its
+ * neighbours. {@link #remove} restores the previous state.
+ */
+final class LocalNat {
+    private final ClusterState cluster;
+    private final LocalNetworkBridge underlay;
+
+    LocalNat(ClusterState cluster, LocalNetworkBridge underlay) {
+        this.cluster = cluster;
+        this.underlay = underlay;
+    }
+
+    private String table() {
+        return "troupe_" + cluster.id();
+    }
+
+    /**
+     * The table as text for {@code nft -f}. Declaring and deleting it first makes the command repeatable.
+     *
+     * @param opened devices that forward only because of local clusters: packets from there for others are dropped,
+     *     unless they are replies or this machine has redirected them, as Docker does for published ports
+     */
+    private String ruleset(SortedSet<String> opened) {
+        String outside = opened.stream()
+                .filter(device -> !device.startsWith(LocalNetworkBridge.PREFIX) && !device.contains("\""))
+                .map(device -> '"' + device + '"')
+                .collect(Collectors.joining(", "));
+        String guard = outside.isEmpty() ? "" : """
+              chain forward {
+                type filter hook forward priority filter; policy accept;
+                oifname "%1$s*" accept
+                ct state established,related accept
+                ct status dnat accept
+                iifname { %2$s } drop
+              }
+            """.formatted(LocalNetworkBridge.PREFIX, outside);
+        return """
+            table ip %1$s
+            delete table ip %1$s
+            table ip %1$s {
+              chain postrouting {
+                type nat hook postrouting priority srcnat; policy accept;
+                ip saddr %2$s oifname != "%3$s" masquerade
+              }
+            %4$s}
+            """.formatted(table(), cluster.subnet(), underlay.bridge(), guard);
+    }
+
+    /** Returns what still blocks packets, a sentence each. */
+    List<String> create() {
+        SortedSet<String> devices = Forwarding.devices(cluster.id());
+        Command.runWithInput(List.of("nft", "-f", "-"), ruleset(devices));
+        Forwarding.enable(cluster.id(), devices);
+        return OtherFirewalls.open(FirewallExceptions.from(underlay.bridge()));
+    }
+
+    void remove() {
+        OtherFirewalls.close(FirewallExceptions.from(underlay.bridge()));
+        Command.attempt(List.of("nft", "delete", "table", "ip", table()));
+        Forwarding.restore(cluster.id());
+    }
+}

@@ -1,0 +1,58 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.api.IpNetwork;
+import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.vxlan.OverlaySettings.VtepChoice;
+import dev.troupe.vxlan.plan.NetworkRanges;
+import java.util.Optional;
+
+/**
+ * The networks of a local cluster's pods and Services.
+ *
+ * @param podCidr the range of all nodes' pods
+ * @param nodePrefix the prefix length of each node's subnet
+ * @param serviceCidr the range of cluster IPs
+ * @param vtep what forwards packets between nodes: {@code kernel}, {@code user} or {@code auto}
+ */
+public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep) {
+    /** The defaults. */
+    public static final LocalNetwork USUAL =
+            new LocalNetwork("10.17.0.0/16", ClusterCidr.USUAL_NODE_PREFIX, "10.96.0.0/12", VtepChoice.AUTO.text());
+
+    /** The same with another VTEP. */
+    public LocalNetwork by(String otherVtep) {
+        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep);
+    }
+
+    /** The subnet of the node with this number, from 1, in CIDR notation; the first subnet is not used. */
+    String podSubnet(int number) {
+        return ClusterCidr.parse(podCidr, nodePrefix).subnet(number + 1).toString();
+    }
+
+    /**
+     * Refuses invalid networks.
+     *
+     * @param underlay the network of the nodes, in CIDR notation
+     * @throws IllegalArgumentException with the reason
+     */
+    void check(String underlay, int nodes) {
+        VtepChoice.parse(vtep);
+        ClusterCidr range = ClusterCidr.parse(podCidr, nodePrefix);
+        new NetworkRanges(
+                        IpNetwork.parseV4(podCidr),
+                        IpNetwork.parseV4(serviceCidr),
+                        Optional.of(IpNetwork.parseV4(underlay)))
+                .check();
+        if (range.nodes() <= nodes) {
+            throw new IllegalArgumentException("the pod network " + podCidr + " has no subnet for the last of " + nodes
+                    + " nodes: it has " + range.nodes() + " of /" + nodePrefix + ", of which the first is not used");
+        }
+    }
+
+    /** As options of {@code up}, without defaults. */
+    String options() {
+        return (podCidr.equals(USUAL.podCidr) ? "" : " --pod-network-cidr " + podCidr)
+                + (nodePrefix == USUAL.nodePrefix ? "" : " --node-cidr-mask-size " + nodePrefix)
+                + (serviceCidr.equals(USUAL.serviceCidr) ? "" : " --service-cidr " + serviceCidr);
+    }
+}

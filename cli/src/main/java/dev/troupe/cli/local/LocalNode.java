@@ -1,0 +1,124 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.host.process.Installation;
+import dev.troupe.host.process.Subprocess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One node of a local cluster: stops and starts it, and simulates failures of machines. */
+public final class LocalNode {
+    /** A JVM starts slowly on a busy machine. */
+    private static final Duration LONGEST_COMMAND = Duration.ofMinutes(5);
+
+    private final LocalCluster local;
+    private final ClusterDirectory directory;
+    private final ClusterState cluster;
+    private final NodeState node;
+    private final LocalNetworkBridge underlay;
+
+    LocalNode(LocalCluster local, ClusterDirectory directory, ClusterState cluster, NodeState node) {
+        this.local = local;
+        this.directory = directory;
+        this.cluster = cluster;
+        this.node = node;
+        this.underlay = new LocalNetworkBridge(cluster);
+    }
+
+    private NodeProcess process() {
+        return new NodeProcess(directory, cluster, node, underlay);
+    }
+
+    /** Stops the JVM in order: it leaves the cluster and hands over its shards. Its containers keep running. */
+    public void stop() {
+        process().stop();
+    }
+
+    /** Simulates a power failure: disconnects the node, and ends JVM, runtime and containers at once. */
+    public void kill() {
+        underlay.plug(node, false);
+        process().kill();
+        new NodeCleanup(directory, cluster, node).stop();
+    }
+
+    /** Starts it, connected to the network; returns when it is Ready. */
+    public void start() {
+        underlay.plug(node, true);
+        local.start(cluster, node);
+    }
+
+    /** Kills only the JVM, with SIGKILL. Its runtime, containers and watchdog keep running. */
+    public void crash() {
+        process().signal("KILL");
+    }
+
+    /** Kills containers of its pods with SIGKILL. @param ids as the runtime knows them */
+    public void killContainers(List<String> ids) {
+        new NodeCleanup(directory, cluster, node).kill(ids);
+    }
+
+    /**
+     * Runs a command of this program in the node's network, and returns its output.
+     *
+     * @throws IllegalStateException if it fails, with its last message
+     */
+    public String run(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("nsenter", "--net=" + underlay.namespaceFile(node)));
+        command.addAll(Installation.current().command(arguments));
+        Subprocess.Result result;
+        try {
+            result = Subprocess.run(command, "", LONGEST_COMMAND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (!result.ok()) {
+            String reason = result.said().lines().reduce("no output", (before, line) -> line);
+            throw new IllegalStateException(node.name() + ": " + reason.replaceFirst("^troupe: ", ""));
+        }
+        return result.output();
+    }
+
+    /** Whether its JVM runs the program that is installed now, and not an earlier build. */
+    public boolean runsInstalledProgram() {
+        return process().running().filter(RunningProgram::isInstalled).isPresent();
+    }
+
+    /** Whether its JVM runs, or is suspended. */
+    public boolean isRunning() {
+        return process().running().isPresent();
+    }
+
+    /** Suspends the JVM. */
+    public void pause() {
+        process().signal("STOP");
+    }
+
+    /** Continues the JVM. */
+    public void resume() {
+        process().signal("CONT");
+    }
+
+    /** Disconnects the node from the network without notice. */
+    public void partition() {
+        underlay.plug(node, false);
+    }
+
+    /** Connects the node to the network again. */
+    public void heal() {
+        underlay.plug(node, true);
+    }
+
+    /** Whether it has the address that moves between the nodes. */
+    public boolean holdsSharedAddress() {
+        return holds(cluster.apiAddress());
+    }
+
+    /** Whether one of its devices has the address. */
+    public boolean holds(String address) {
+        return Command.ip("local", List.of("-n", underlay.namespace(node), "addr", "show"))
+                .contains(address);
+    }
+}

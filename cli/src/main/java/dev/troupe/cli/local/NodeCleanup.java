@@ -1,0 +1,83 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.node.adapter.ContainerdImages;
+import dev.troupe.node.adapter.ContainerdProcess;
+import dev.troupe.node.adapter.ContainerdSettings;
+import dev.troupe.node.adapter.CriRuntime;
+import dev.troupe.node.log.LogMountPoints;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.server.dns.StandInProcess;
+import dev.troupe.storage.adapter.LinuxStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The parts of a node that survive its JVM: containers, containerd, the stand-in for DNS and the embedded database. */
+final class NodeCleanup {
+    private final ClusterDirectory directory;
+    private final ClusterState cluster;
+    private final NodeState node;
+
+    NodeCleanup(ClusterDirectory directory, ClusterState cluster, NodeState node) {
+        this.directory = directory;
+        this.cluster = cluster;
+        this.node = node;
+    }
+
+    private Path containerd() {
+        return directory.data(node.name()).resolve("containerd");
+    }
+
+    private Path database() {
+        return directory.data(node.name()).resolve("database");
+    }
+
+    /** Imports the images of an archive into the node's runtime. */
+    List<String> loadImages(Path archive) throws IOException {
+        if (!cluster.runtime().equals("containerd")) {
+            throw new IOException("the simulated runtime needs no images");
+        }
+        return new ContainerdImages(ContainerdSettings.ofThisHost(containerd())).load(archive);
+    }
+
+    /** Kills single containers with SIGKILL. */
+    void kill(List<String> ids) {
+        try (CriRuntime runtime =
+                new CriRuntime(ContainerdSettings.ofThisHost(containerd()).socket())) {
+            ids.forEach(id -> runtime.stopContainer(id, Duration.ZERO)
+                    .toCompletableFuture()
+                    .join());
+        }
+    }
+
+    /** Stops the containers, their runtime and the database. */
+    void stop() {
+        try {
+            new StandInProcess(directory.runtimeDirectory(node.name())).end();
+            if (cluster.runtime().equals("containerd") && Files.exists(containerd())) {
+                new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).stopWithContainers();
+            }
+            LinuxStorage.release(directory.pods(node.name()));
+            new LogMountPoints(directory.pods(node.name())).release();
+            EmbeddedPostgres.stopRunning(database());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot stop the remaining processes of " + node.name(), e);
+        }
+    }
+
+    /** Removes their files. */
+    void purge() {
+        try {
+            if (cluster.runtime().equals("containerd") && Files.exists(containerd())) {
+                new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).purge();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove the containers of " + node.name(), e);
+        }
+        LocalCluster.deleteTree(directory.data(node.name()));
+    }
+}

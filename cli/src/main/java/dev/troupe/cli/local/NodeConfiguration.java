@@ -1,0 +1,167 @@
+package dev.troupe.cli.local;
+
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.node.adapter.NodeCgroup;
+import dev.troupe.persistence.database.DatabaseAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the configuration file of a node of a local cluster. */
+final class NodeConfiguration {
+    /**
+     * The nodes share a disk with everything else on this machine. It is often nearly full of other files, and images
+     * that were loaded manually cannot be pulled again.
+     */
+    private static final Map<String, Object> SHARED_DISK = Map.of(
+            "troupe.node.image-gc-high-threshold-percent",
+            95,
+            "troupe.node.image-gc-low-threshold-percent",
+            90,
+            "troupe.node.eviction-hard.nodefs.available",
+            "5%",
+            "troupe.node.eviction-hard.imagefs.available",
+            "5%");
+
+    private final ClusterDirectory directory;
+    private final ClusterState cluster;
+    private final NodeState node;
+    private final @Nullable DatabaseAddress database;
+
+    /** @param database the separate database, null if there is none */
+    NodeConfiguration(
+            ClusterDirectory directory, ClusterState cluster, NodeState node, @Nullable DatabaseAddress database) {
+        this.directory = directory;
+        this.cluster = cluster;
+        this.node = node;
+        this.database = database;
+    }
+
+    /** The parent of the control groups of all nodes' pods. */
+    static String cgroupRoot(ClusterState cluster) {
+        return "/troupe-" + cluster.id();
+    }
+
+    /** The control group of all nodes' own processes and of their database. */
+    static String nodesCgroup(ClusterState cluster) {
+        return NodeCgroup.beside(cgroupRoot(cluster));
+    }
+
+    /** Gives a process of the cluster's own, and all that it starts, more weight than pods have. */
+    static void prefer(ClusterState cluster, ProcessHandle process) {
+        new NodeCgroup(Path.of("/sys/fs/cgroup"), nodesCgroup(cluster)).add(process);
+    }
+
+    /** The folder where a node's agent lists the exclusive pods that may run on it. */
+    static Path exclusiveDirectory(ClusterDirectory directory, NodeState node) {
+        return directory.data(node.name()).resolve("pods").resolve("exclusive");
+    }
+
+    /** The settings by path. */
+    Map<String, Object> settings() {
+        Path data = directory.data(node.name());
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put("troupe.machine.name", node.name());
+        settings.put("troupe.machine.address", node.address());
+        settings.put("troupe.machine.data", data.toString());
+        settings.put(
+                "troupe.machine.ready-file", directory.readyFile(node.name()).toString());
+        settings.put("troupe.machine.runtime", cluster.runtime());
+        settings.put("troupe.machine.network-name", "troupe-" + cluster.id() + "-" + node.name());
+        settings.put("troupe.machine.pod-subnet", cluster.network().podSubnet(node.number()));
+        settings.put("troupe.joining.pod-cidr", cluster.network().podCidr());
+        settings.put("troupe.joining.node-cidr-mask-size", cluster.network().nodePrefix());
+        settings.put("troupe.joining.service-cidr", cluster.network().serviceCidr());
+        settings.put("troupe.network.vtep", cluster.network().vtep());
+        settings.put("troupe.services.loopback-dns", false);
+        settings.put("troupe.node.name", node.name());
+        settings.put("troupe.node.addresses", List.of(node.address()));
+        settings.put("troupe.node.roles", node.worker() ? List.of() : List.of("control-plane"));
+        settings.put("troupe.node.state-directory", directory.pods(node.name()).toString());
+        settings.put("troupe.node.log-directory", data.resolve("logs").toString());
+        settings.put("troupe.node.cgroup-root", cgroupRoot(cluster));
+        settings.putAll(SHARED_DISK);
+        List<String> roles = new ArrayList<>(node.roles());
+        roles.add("name-" + node.name());
+        settings.put("pekko.cluster.roles", roles);
+        settings.put(
+                "troupe.cluster.tls.directory", directory.nodePki(node.name()).toString());
+        settings.put(
+                "troupe.cluster.watchdog.pipe", directory.leasePipe(node.name()).toString());
+        if (node.worker()) {
+            // A worker has neither the CA's key nor the database.
+            settings.put("troupe.machine.pki", directory.nodePki(node.name()).toString());
+            settings.put(
+                    "troupe.worker.servers",
+                    cluster.controlNodes().stream()
+                            .map(control -> control.address() + ':' + LocalCluster.API_PORT)
+                            .toList());
+        } else {
+            settings.putAll(controlSettings(data));
+        }
+        return settings;
+    }
+
+    /** The settings for nodes that host shards and serve the API. */
+    private Map<String, Object> controlSettings(Path data) {
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put("troupe.machine.pki", directory.pki().toString());
+        settings.put("troupe.api.port", LocalCluster.API_PORT);
+        settings.put("pekko.remote.artery.canonical.hostname", node.address());
+        if (database == null) {
+            settings.put("troupe.persistence.database", cluster.database());
+        } else {
+            settings.put("troupe.persistence.database", database.jdbcUrl());
+            settings.put("troupe.persistence.user", database.user());
+            settings.put("troupe.persistence.password", database.password());
+        }
+        if (cluster.nodes().size() > 1) {
+            settings.put("troupe.cluster.shared-address", cluster.apiAddress());
+        }
+        settings.put(
+                "troupe.persistence.embedded.directory",
+                data.resolve("database").toString());
+        settings.put("troupe.persistence.embedded.binaries", "/var/lib/troupe/postgresql");
+        return settings;
+    }
+
+    void write() {
+        Map<String, Object> root = new LinkedHashMap<>();
+        settings().forEach((path, value) -> put(root, path, value));
+        try {
+            Path file = directory.node(node.name()).resolve("node.conf");
+            // It may contain the database's password.
+            DurableFiles.write(
+                    file,
+                    DurableFiles.Access.PRIVATE,
+                    ConfigValueFactory.fromMap(root)
+                            .render(ConfigRenderOptions.defaults()
+                                    .setOriginComments(false)
+                                    .setJson(false)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the configuration of " + node.name(), e);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // every inner node is one that this method made
+    private static void put(Map<String, Object> root, String path, Object value) {
+        int dot = path.indexOf('.');
+        if (dot < 0) {
+            root.put(path, value);
+        } else {
+            put(
+                    (Map<String, Object>)
+                            root.computeIfAbsent(path.substring(0, dot), name -> new LinkedHashMap<String, Object>()),
+                    path.substring(dot + 1),
+                    value);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.troupe.cli.upgrade;
+
+import dev.troupe.cli.upgrade.UpgradeFacts.Node;
+import dev.troupe.persistence.database.SchemaState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Says what an upgrade to the installed version would do. */
+public final class UpgradePlan {
+    private static final int MOST_PODS = 5;
+
+    private final UpgradeFacts facts;
+    private final List<Node> order;
+    private final List<String> lines = new ArrayList<>();
+
+    private UpgradePlan(UpgradeFacts facts) {
+        this.facts = facts;
+        // Control nodes migrate the database, and workers need one that serves the API.
+        this.order = facts.nodes().stream()
+                .sorted(Comparator.comparing(Node::isControl).reversed())
+                .toList();
+    }
+
+    /** The plan, a line each. */
+    public static List<String> lines(UpgradeFacts facts) {
+        UpgradePlan plan = new UpgradePlan(facts);
+        plan.versions();
+        if (plan.isFinished()) {
+            plan.lines.add("");
+            plan.lines.add(
+                    "The upgrade to a newer version is finished, so the installed version cannot start with this"
+                            + " database: install the newer version again, or restore a backup that the older one has written.");
+        } else if (plan.isDone()) {
+            plan.lines.add("");
+            plan.lines.add("Nothing to do: every node runs the installed version.");
+        } else {
+            plan.steps();
+            plan.clients();
+            plan.wayBack();
+        }
+        return List.copyOf(plan.lines);
+    }
+
+    /** The names of the nodes that run another version. */
+    public static List<String> othersThanInstalled(UpgradeFacts facts) {
+        UpgradePlan plan = new UpgradePlan(facts);
+        return plan.order.stream()
+                .filter(node -> !plan.isCurrent(node))
+                .map(Node::name)
+                .toList();
+    }
+
+    /** Whether the installed version is older than the one to which the upgrade is finished. */
+    private boolean isFinished() {
+        return facts.schema()
+                .filter(schema -> schema.finished() > schema.newest())
+                .isPresent();
+    }
+
+    private boolean isDone() {
+        return order.stream().allMatch(this::isCurrent) && !isMigrated();
+    }
+
+    private boolean isCurrent(Node node) {
+        return node.version().equals(facts.installed()) && !node.isOtherBuild();
+    }
+
+    private boolean isMigrated() {
+        return facts.schema().filter(schema -> !schema.pending().isEmpty()).isPresent();
+    }
+
+    private void versions() {
+        lines.add("installed: Troupe " + facts.installed());
+        for (Node node : order) {
+            String version = node.version().isEmpty() ? "a version before it was reported" : node.version();
+            lines.add(node.name() + " (" + (node.isControl() ? "control" : "worker") + "): " + version
+                    + (isCurrent(node) || !node.version().equals(facts.installed()) ? "" : ", another build"));
+        }
+        lines.add("database: " + facts.schema().map(UpgradePlan::text).orElse("its schema cannot be read from here"));
+    }
+
+    private static String text(SchemaState schema) {
+        return "schema " + schema.stored()
+                + (schema.pending().isEmpty()
+                        ? schema.stored() > schema.newest()
+                                ? ", the installed version knows " + schema.newest()
+                                : ", stays"
+                        : ", would be migrated to " + schema.newest() + " (" + String.join(", ", schema.pending())
+                                + ")");
+    }
+
+    /** Nodes that report their version work together with those of other versions, if both can use the database. */
+    private boolean isRolling() {
+        return canShareDatabase()
+                && order.stream().noneMatch(node -> node.version().isEmpty());
+    }
+
+    private boolean canShareDatabase() {
+        return facts.schema().isEmpty()
+                || facts.schema()
+                        .filter(schema -> schema.stored() >= schema.oldestBeside())
+                        .isPresent();
+    }
+
+    private void steps() {
+        String names = String.join(", ", order.stream().map(Node::name).toList());
+        lines.add("");
+        lines.add("Steps:");
+        lines.add("  1. " + (facts.isLocal() ? "troupe backup FILE" : "Make a backup of the database."));
+        if (isRolling()) {
+            lines.add("  2. "
+                    + (facts.isLocal()
+                            ? "troupe node stop NAME, then troupe node start NAME"
+                            : "Install the new version and run systemctl restart troupe")
+                    + ", one node after the other: " + names + ". Wait until each is Ready");
+            if (facts.isLocal() && order.size() > 1) {
+                lines.add(
+                        "  An embedded database that the nodes share keeps its version of PostgreSQL until troupe down"
+                                + " and troupe up, which end all pods.");
+            }
+        } else if (facts.isLocal()) {
+            lines.add("  2. troupe down");
+            lines.add("  3. troupe up, which starts " + names);
+        } else {
+            lines.add("  2. On every machine: systemctl stop troupe");
+            lines.add("  3. Install the new version and run systemctl start troupe, one machine after the other: "
+                    + names);
+        }
+    }
+
+    private void clients() {
+        lines.add("");
+        lines.add("What clients notice:");
+        if (!isRolling()) {
+            lines.add("  The API does not answer from step 2 until the first control node runs again. Watches resume"
+                    + " then.");
+        } else if (order.stream().filter(Node::isControl).count() > 1) {
+            lines.add("  The API answers all the time. Watches through a node that stops resume at another one.");
+        } else {
+            lines.add("  The API does not answer while the only control node restarts. Watches resume then.");
+        }
+        if (facts.isLocal() && !isRolling()) {
+            lines.add("  All pods end with step 2, and start again with step 3.");
+            return;
+        }
+        lines.add("  Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.");
+        lines.add("  Its DNS queries are answered meanwhile, unless the running version has no DNS failover.");
+        List<String> pods = facts.exclusivePods();
+        if (!pods.isEmpty()) {
+            lines.add(
+                    "  Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace, or if the running version gives no such grace: "
+                            + String.join(", ", pods.subList(0, Math.min(MOST_PODS, pods.size())))
+                            + (pods.size() > MOST_PODS ? " and " + (pods.size() - MOST_PODS) + " more" : ""));
+        }
+    }
+
+    private void wayBack() {
+        Optional<SchemaState> schema = facts.schema();
+        lines.add("");
+        lines.add("Going back: "
+                + (schema.isEmpty()
+                        ? "run this command on a control node, to see whether the database would be migrated"
+                        : canShareDatabase()
+                                ? "possible with the same steps, until you run troupe upgrade finish"
+                                : "only with the backup of step 1, because the database is migrated. What is written"
+                                        + " after the upgrade is lost then"));
+    }
+}

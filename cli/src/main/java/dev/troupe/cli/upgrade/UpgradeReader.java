@@ -1,0 +1,78 @@
+package dev.troupe.cli.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.cli.client.ApiHttpClient;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.upgrade.UpgradeFacts.Node;
+import dev.troupe.persistence.database.SchemaState;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.server.TroupeVersion;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Reads the facts about a running cluster from its API. */
+public final class UpgradeReader {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String CONTROL = "node-role.kubernetes.io/control-plane";
+
+    private UpgradeReader() {}
+
+    /**
+     * Reads them.
+     *
+     * @param isOtherBuild whether the node with this name certainly runs another build than the installed one
+     * @throws IOException if the API does not answer
+     */
+    public static UpgradeFacts read(
+            Credentials credentials, boolean isLocal, Optional<SchemaState> schema, Predicate<String> isOtherBuild)
+            throws IOException {
+        try (ApiHttpClient http = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
+            return facts(
+                    list(http, credentials, "/api/v1/nodes"),
+                    list(http, credentials, "/api/v1/pods"),
+                    isLocal,
+                    schema,
+                    isOtherBuild);
+        }
+    }
+
+    private static JsonNode list(ApiHttpClient http, Credentials credentials, String path) throws IOException {
+        return http.ask(HttpRequest.newBuilder(credentials.server().resolve(path)))
+                .orThrow(path)
+                .body();
+    }
+
+    static UpgradeFacts facts(
+            JsonNode nodes,
+            JsonNode pods,
+            boolean isLocal,
+            Optional<SchemaState> schema,
+            Predicate<String> isOtherBuild) {
+        List<Node> found = new ArrayList<>();
+        for (JsonNode node : nodes.path("items")) {
+            JsonNode metadata = node.path("metadata");
+            String name = Json.text(metadata, "name");
+            found.add(new Node(
+                    name,
+                    metadata.path("labels").has(CONTROL),
+                    Json.text(metadata.path("annotations"), NodeKeys.VERSION_ANNOTATION),
+                    isOtherBuild.test(name)));
+        }
+        List<String> exclusive = new ArrayList<>();
+        for (JsonNode pod : pods.path("items")) {
+            if (ExclusivePods.askedTime(pod).isPresent()) {
+                exclusive.add(pod.at("/metadata/namespace").asText()
+                        + '/'
+                        + pod.at("/metadata/name").asText());
+            }
+        }
+        return new UpgradeFacts(TroupeVersion.TEXT, isLocal, found, schema, exclusive);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.troupe.cli.upgrade;
+
+import dev.troupe.api.Json;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.SchemaState;
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The cluster to upgrade: a local one, or the one to which this machine belongs. */
+public interface UpgradeTarget {
+    /** Reads the facts about the cluster, and changes nothing. */
+    UpgradeFacts facts() throws IOException, SQLException;
+
+    /** Ends the time in which older versions can use the cluster's database. */
+    void finish() throws IOException, SQLException;
+
+    /**
+     * Finds it.
+     *
+     * @param adminConf the administrator's kubeconfig of this machine
+     * @param nodeConf the configuration of this machine's node
+     */
+    static UpgradeTarget find(ClusterDirectory directory, Path adminConf, Path nodeConf) throws IOException {
+        LocalCluster cluster = new LocalCluster(directory, System.err::println);
+        if (cluster.state().isPresent()) {
+            return new Local(cluster, directory);
+        }
+        if (!Files.exists(adminConf)) {
+            throw new IOException(
+                    "there is no cluster in " + directory.root() + ", and this machine is no control node");
+        }
+        return new Machines(adminConf, nodeConf);
+    }
+
+    /** The state of the database in a node's configuration; empty if it is embedded and does not run. */
+    static Optional<SchemaState> schema(Path nodeConf) throws IOException, SQLException {
+        return SchemaState.read(PersistenceSettings.from(NodeFile.settings(nodeConf)));
+    }
+
+    /** Finishes the upgrade in the database of a node's configuration. */
+    static void finish(Path nodeConf) throws IOException, SQLException {
+        SchemaState.finishUpgrade(PersistenceSettings.from(NodeFile.settings(nodeConf)));
+    }
+
+    /** A cluster of {@code troupe up}. Its database may listen only in the network of its nodes. */
+    record Local(LocalCluster cluster, ClusterDirectory directory) implements UpgradeTarget {
+        @Override
+        public UpgradeFacts facts() throws IOException {
+            String schema = ask();
+            return UpgradeReader.read(
+                    Credentials.read(directory.kubeconfig()),
+                    true,
+                    schema.isBlank() ? Optional.empty() : Optional.of(Json.as(Json.read(schema), SchemaState.class)),
+                    name -> !cluster.node(name).runsInstalledProgram());
+        }
+
+        @Override
+        public void finish() throws IOException {
+            ask("--finish");
+        }
+
+        private String ask(String... options) throws IOException {
+            String first = cluster.nodes().getFirst().name();
+            if (!cluster.node(first).isRunning()) {
+                throw new IOException(first + " does not run; start the cluster with troupe up");
+            }
+            List<String> command = new ArrayList<>(List.of("upgrade", "schema"));
+            command.addAll(List.of(options));
+            command.add(directory.node(first).resolve("node.conf").toString());
+            return cluster.node(first).run(command.toArray(String[]::new));
+        }
+    }
+
+    /** A cluster of machines, of which this one is a control node. */
+    record Machines(Path adminConf, Path nodeConf) implements UpgradeTarget {
+        @Override
+        public UpgradeFacts facts() throws IOException, SQLException {
+            return UpgradeReader.read(
+                    Credentials.read(adminConf), false, UpgradeTarget.schema(nodeConf), name -> false);
+        }
+
+        @Override
+        public void finish() throws IOException, SQLException {
+            UpgradeTarget.finish(nodeConf);
+        }
+    }
+}

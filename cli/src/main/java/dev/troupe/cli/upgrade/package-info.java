@@ -1,0 +1,5 @@
+/** {@code troupe upgrade}: what an upgrade would do. */
+@NullMarked
+package dev.troupe.cli.upgrade;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package dev.troupe.cli.aotcache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PlainJarsTest {
+    @TempDir
+    Path folder;
+
+    private Path jar(String name, String sealed) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_TITLE, name);
+        if (!sealed.isEmpty()) {
+            manifest.getMainAttributes().put(Attributes.Name.SEALED, sealed);
+        }
+        Path jar = folder.resolve(name);
+        try (OutputStream out = Files.newOutputStream(jar)) {
+            new JarOutputStream(out, manifest).close();
+        }
+        return jar;
+    }
+
+    @Test
+    void takesOnlySealsAway() throws IOException {
+        Path sealed = jar("sealed.jar", "true");
+        Path open = jar("open.jar", "");
+        byte[] before = Files.readAllBytes(open);
+
+        PlainJars.make(folder);
+
+        try (JarFile jar = new JarFile(sealed.toFile())) {
+            Attributes attributes = jar.getManifest().getMainAttributes();
+            assertThat(attributes.getValue(Attributes.Name.SEALED)).isNull();
+            assertThat(attributes.getValue(Attributes.Name.IMPLEMENTATION_TITLE))
+                    .isEqualTo("sealed.jar");
+        }
+        assertThat(open).hasBinaryContent(before);
+    }
+
+    @Test
+    void aSignedLibraryKeepsItsClassesAndLosesItsSignature() throws Exception {
+        Path original = Path.of(X509v3CertificateBuilder.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        Path copy = Files.copy(original, folder.resolve("signed.jar"));
+
+        PlainJars.make(folder);
+
+        String file = X509v3CertificateBuilder.class.getName().replace('.', '/') + ".class";
+        try (JarFile signed = new JarFile(original.toFile());
+                JarFile plain = new JarFile(copy.toFile())) {
+            JarEntry before = signed.getJarEntry(file);
+            JarEntry after = plain.getJarEntry(file);
+            assertThat(plain.getInputStream(after)).hasSameContentAs(signed.getInputStream(before));
+            assertThat(before.getCodeSigners()).isNotEmpty();
+            assertThat(after.getCodeSigners()).isNull();
+            assertThat(plain.getManifest().getMainAttributes())
+                    .isEqualTo(signed.getManifest().getMainAttributes());
+        }
+    }
+}

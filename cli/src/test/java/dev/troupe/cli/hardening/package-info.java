@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.cli.hardening;
+
+import org.jspecify.annotations.NullMarked;

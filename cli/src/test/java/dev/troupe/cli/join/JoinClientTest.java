@@ -1,0 +1,61 @@
+package dev.troupe.cli.join;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
+import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.pki.Pki;
+import dev.troupe.pki.PublicKeyHash;
+import dev.troupe.protocol.join.JoinRequest;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JoinClientTest {
+    @Test
+    void asksAgainWhileTheClusterIsBusy(@TempDir Path folder) throws Exception {
+        Queue<ApiException> answers = new ConcurrentLinkedQueue<>(List.of(
+                ApiException.timeout("too slow", 1),
+                ApiException.tooManyRequests("too many", 1),
+                ApiException.badRequest("the final answer")));
+        Pki pki = Pki.open(folder, List.of("127.0.0.1"), List.of(), Instant.now());
+        X509Certificate authority = pki.authority().self().certificate();
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(pki.server().keyManagers(authority), null, null);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                ApiException answer = answers.remove();
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(answer.code(), 0);
+                exchange.getResponseBody().write(Json.write(answer.toStatus()));
+            }
+        });
+        server.start();
+        try {
+            JoinClient client = new JoinClient(
+                    new ServerAddress("127.0.0.1", server.getAddress().getPort()),
+                    BootstrapToken.random(),
+                    Set.of(PublicKeyHash.of(authority)),
+                    Duration.ofMinutes(2));
+            JoinRequest request = new JoinRequest("k02", List.of(JoinRequest.WORKER), List.of(), "");
+            assertThatThrownBy(() -> client.ask(request)).hasMessageContaining("the final answer");
+        } finally {
+            server.stop(0);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.troupe.cli.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Every setting of the first release is still read under its name, and has the same default. */
+class SettingsOfFormat1Test {
+    /** Defaults that were changed on purpose, with their current values. A line here is a line in the CHANGELOG. */
+    private static final Map<String, Object> CHANGED = Map.of(
+            "troupe.node.seccomp-default",
+            true,
+            "troupe.api.event-loops",
+            0,
+            "troupe.api.default-toleration-seconds",
+            300);
+
+    private final Config now = ConfigFactory.defaultReference();
+    private final Map<String, ConfigValue> then = then();
+
+    /** Users' settings; Pekko's plugins are internal. */
+    private static Map<String, ConfigValue> then() {
+        Map<String, ConfigValue> settings = new TreeMap<>();
+        ConfigFactory.parseReader(new InputStreamReader(
+                        Objects.requireNonNull(
+                                SettingsOfFormat1Test.class.getResourceAsStream("/format-1/reference.conf")),
+                        StandardCharsets.UTF_8))
+                .resolve()
+                .entrySet()
+                .forEach(setting -> settings.put(setting.getKey(), setting.getValue()));
+        settings.keySet()
+                .removeIf(path -> !path.startsWith("troupe.") || path.matches("troupe\\.(journal|snapshot).*"));
+        return settings;
+    }
+
+    @Test
+    void everyDefaultIsTheSame() {
+        assertThat(then).hasSizeGreaterThan(50);
+        Map<String, Object> different = new TreeMap<>();
+        then.forEach((path, value) -> {
+            Object expected = CHANGED.getOrDefault(path, value.unwrapped());
+            if (!now.hasPathOrNull(path)) {
+                different.put(path, "is gone");
+            } else if (!expected.equals(now.getValue(path).unwrapped())) {
+                different.put(path, now.getValue(path).unwrapped());
+            }
+        });
+        assertThat(different).isEmpty();
+    }
+
+    @Test
+    void everySettingIsReadSomewhere() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of(".."))) {
+            for (Path file : files.filter(path -> path.toString().contains("/src/main/java/")
+                            && path.toString().endsWith(".java"))
+                    .toList()) {
+                sources.append(Files.readString(file));
+            }
+        }
+        TreeSet<String> unread = new TreeSet<>();
+        for (String path : then.keySet()) {
+            String name = path.substring(path.lastIndexOf('.') + 1);
+            if (sources.indexOf("\"" + name + "\"") < 0 && sources.indexOf("." + name + "\"") < 0) {
+                unread.add(path);
+            }
+        }
+        assertThat(unread).isEmpty();
+    }
+}

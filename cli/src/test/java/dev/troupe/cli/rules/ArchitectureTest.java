@@ -1,0 +1,186 @@
+package dev.troupe.cli.rules;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The allowed dependencies between modules, and the packages without Pekko. */
+@Tag("thorough")
+class ArchitectureTest {
+    /** The package of each module, and those that it uses. It may also use all that these use. */
+    private static final Map<String, String> USES = Map.ofEntries(
+            Map.entry("api", ""),
+            Map.entry("httpproxy", ""),
+            Map.entry("host", "api"),
+            Map.entry("expression", "api"),
+            Map.entry("customresource", "expression"),
+            Map.entry("protocol", "api"),
+            Map.entry("conversion", "protocol"),
+            Map.entry("kubectl", "host"),
+            Map.entry("httpserver", "protocol httpproxy"),
+            Map.entry("pki", "protocol host"),
+            Map.entry("rbac", "protocol"),
+            Map.entry("controller", "protocol"),
+            Map.entry("serviceaccount", "controller host"),
+            Map.entry("authentication", "pki serviceaccount expression httpproxy"),
+            Map.entry("authorization", "authentication rbac httpserver"),
+            Map.entry("certificates", "authorization"),
+            Map.entry("kubeletapi", "authorization"),
+            Map.entry("persistence", "protocol host"),
+            Map.entry("resource", "controller customresource rbac"),
+            Map.entry("admission", "authorization conversion resource"),
+            Map.entry("apiserver", "admission kubeletapi"),
+            Map.entry("node", "resource kubeletapi"),
+            Map.entry("workload", "resource"),
+            Map.entry("scheduler", "controller"),
+            Map.entry("service", "resource httpproxy host"),
+            Map.entry("storage", "resource host"),
+            Map.entry("vxlan", "controller host"),
+            Map.entry("cluster", "authentication persistence service"),
+            Map.entry("server", "apiserver certificates cluster node scheduler storage vxlan workload"),
+            Map.entry("cli", "server kubectl"));
+
+    private static final Pattern WRITING = Pattern.compile(
+            "java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter|copy|move)\\("
+                    + "|java\\.io\\.(FileOutputStream\\.<init>|FileWriter\\.<init>|File\\.renameTo)");
+
+    private static final Set<String> MAY_WRITE_DIRECTLY = Set.of(
+            "DurableFiles",
+            // Drafts that get their name from DurableFiles.rename.
+            "DataDirectory",
+            "PostgresBinaries",
+            "ProgramDownload",
+            "ServerCertificate",
+            "Watchdog",
+            // Settings of the kernel.
+            "BridgeNetfilter",
+            "ConntrackSettings",
+            "Forwarding",
+            "LinuxPodNetwork",
+            "NodeCgroup",
+            "PodCgroups",
+            "RouteLocalnet",
+            // Logs and process ids.
+            "ContainerdProcess",
+            "EmbeddedPostgres",
+            "LogRotation",
+            "RotatingFile",
+            // Files that each start of a node or a pod writes again, and temporary ones.
+            "AtomicWriter",
+            "ImageArchive",
+            "ImageArchiveNormalizer",
+            "LocalDisk",
+            "OciRuntimeChoice",
+            "PlainJars",
+            "PodFolders",
+            "ReadyFile",
+            "WatchdogList");
+
+    @Test
+    void modulesDependInOneDirection() {
+        for (String module : USES.keySet()) {
+            Set<String> allowed = reachableFrom(module).collect(Collectors.toSet());
+            String[] forbidden = Stream.concat(USES.keySet().stream(), Stream.of("testkit"))
+                    .filter(other -> !allowed.contains(other))
+                    .map(other -> "dev.troupe." + other + "..")
+                    .toArray(String[]::new);
+            noClasses()
+                    .that()
+                    .resideInAPackage("dev.troupe." + module + "..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(forbidden)
+                    .check(ProductClasses.ALL);
+        }
+    }
+
+    private static Stream<String> reachableFrom(String module) {
+        Stream<String> used = Stream.of(USES.get(module).split(" ")).filter(name -> !name.isEmpty());
+        return Stream.concat(Stream.of(module), used.flatMap(ArchitectureTest::reachableFrom));
+    }
+
+    /** The libraries of jvm-clients need other versions of Vert.x, Pekko and protobuf than Troupe. */
+    @Test
+    void theClientsUnderTestStayApart() {
+        assertThat(Path.of("../tools/jvm-clients/pom.xml"))
+                .content()
+                .doesNotContain("<parent>")
+                .containsOnlyOnce("<groupId>dev.troupe</groupId>");
+        assertThat(List.of(
+                        "dev/troupe/clients/ClientTour.class",
+                        "io/fabric8/kubernetes/client/KubernetesClient.class",
+                        "io/kubernetes/client/Exec.class",
+                        "org/apache/pekko/management/cluster/bootstrap/ClusterBootstrap.class"))
+                .allSatisfy(
+                        file -> assertThat(ClassLoader.getSystemResource(file)).isNull());
+    }
+
+    @Test
+    void decisionsKnowNoActors() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.troupe..plan..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.apache.pekko..")
+                .check(ProductClasses.ALL);
+    }
+
+    /** Started programs must not get the whole environment; kubectl is the user's own program and may. */
+    @Test
+    void programsAreStartedInOneWay() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("Programs")
+                .and()
+                .resideOutsideOfPackages("dev.troupe.testkit..", "dev.troupe.kubectl..")
+                .and()
+                .doNotHaveSimpleName("KubectlCommand")
+                .should()
+                .callConstructor(ProcessBuilder.class, List.class)
+                .orShould()
+                .callConstructor(ProcessBuilder.class, String[].class)
+                .check(ProductClasses.ALL);
+    }
+
+    /** A file that must survive a power failure is written and renamed by DurableFiles. */
+    @Test
+    void filesAreWrittenInOneWay() {
+        noClasses()
+                .that(describe("write lasting files", type -> !MAY_WRITE_DIRECTLY.contains(outermostName(type))))
+                .and()
+                .resideOutsideOfPackage("dev.troupe.testkit..")
+                .should()
+                .callCodeUnitWhere(describe(
+                        "it writes or renames a file",
+                        call -> WRITING.matcher(call.getTarget().getFullName()).lookingAt()))
+                .because("DurableFiles does that, unless the class is in MAY_WRITE_DIRECTLY")
+                .check(ProductClasses.ALL);
+    }
+
+    private static String outermostName(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::outermostName).orElseGet(type::getSimpleName);
+    }
+
+    @Test
+    void objectsKnowNoActors() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.troupe.api..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.apache.pekko..", "io.vertx..")
+                .check(ProductClasses.ALL);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.troupe.cli.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.cli.upgrade.UpgradeFacts.Node;
+import dev.troupe.persistence.database.SchemaState;
+import dev.troupe.server.TroupeVersion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class UpgradePlanTest {
+    private static final SchemaState OLD = new SchemaState(4, 6, 0, 5, List.of("5 live objects", "6 secret keys"));
+    private static final SchemaState CURRENT = new SchemaState(6, 6, 0, 5, List.of());
+
+    private static String plan(boolean isLocal, List<Node> nodes, SchemaState schema, String... exclusivePods) {
+        return String.join(
+                "\n",
+                UpgradePlan.lines(
+                        new UpgradeFacts("0.2.0", isLocal, nodes, Optional.of(schema), List.of(exclusivePods))));
+    }
+
+    @Test
+    void controlNodesComeFirstAndAMigrationNeedsABackup() {
+        List<Node> nodes = List.of(
+                new Node("k02", false, "", false),
+                new Node("k01", true, "0.1.0", false),
+                new Node("k03", true, "", false));
+        assertThat(plan(false, nodes, OLD, "shop/db-0")).isEqualTo("""
+            installed: Troupe 0.2.0
+            k01 (control): 0.1.0
+            k03 (control): a version before it was reported
+            k02 (worker): a version before it was reported
+            database: schema 4, would be migrated to 6 (5 live objects, 6 secret keys)
+
+            Steps:
+              1. Make a backup of the database.
+              2. On every machine: systemctl stop troupe
+              3. Install the new version and run systemctl start troupe, one machine after the other: k01, k03, k02
+
+            What clients notice:
+              The API does not answer from step 2 until the first control node runs again. Watches resume then.
+              Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.
+              Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
+              Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace, or if the running version gives no such grace: shop/db-0
+
+            Going back: only with the backup of step 1, because the database is migrated. What is written after the\
+             upgrade is lost then""");
+    }
+
+    @Test
+    void withoutAMigrationOneNodeFollowsTheOther() {
+        List<Node> nodes = List.of(
+                new Node("k02", false, "0.1.0", false),
+                new Node("k01", true, "0.1.0", false),
+                new Node("k03", true, "0.2.0", true));
+        assertThat(plan(false, nodes, CURRENT)).isEqualTo("""
+            installed: Troupe 0.2.0
+            k01 (control): 0.1.0
+            k03 (control): 0.2.0, another build
+            k02 (worker): 0.1.0
+            database: schema 6, stays
+
+            Steps:
+              1. Make a backup of the database.
+              2. Install the new version and run systemctl restart troupe, one node after the other: k01, k03, k02.\
+             Wait until each is Ready
+
+            What clients notice:
+              The API answers all the time. Watches through a node that stops resume at another one.
+              Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.
+              Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
+
+            Going back: possible with the same steps, until you run troupe upgrade finish""");
+    }
+
+    @Test
+    void bothVersionsUseADatabaseThatIsMigratedByOneStep() {
+        SchemaState behind = new SchemaState(5, 6, 5, 5, List.of("6 secret keys"));
+        assertThat(plan(false, List.of(new Node("k01", true, "0.1.0", false)), behind))
+                .contains(
+                        "database: schema 5, would be migrated to 6 (6 secret keys)\n",
+                        "systemctl restart troupe, one node after the other: k01.",
+                        "Going back: possible with the same steps, until you run troupe upgrade finish");
+    }
+
+    @Test
+    void theSharedDatabaseOfALocalClusterIsNotRestarted() {
+        Node first = new Node("node-1", true, "0.1.0", false);
+        assertThat(plan(true, List.of(first, new Node("node-2", true, "0.1.0", false)), CURRENT))
+                .contains("keeps its version of PostgreSQL until troupe down and troupe up");
+        assertThat(plan(true, List.of(first), CURRENT)).doesNotContain("PostgreSQL");
+    }
+
+    @Test
+    void anOlderVersionGoesBackUntilTheUpgradeIsFinished() {
+        List<Node> nodes = List.of(new Node("node-1", true, "0.3.0", true));
+        assertThat(plan(true, nodes, new SchemaState(7, 6, 6, 5, List.of())))
+                .contains("database: schema 7, the installed version knows 6\n", "  2. troupe node stop NAME");
+        assertThat(plan(true, nodes, new SchemaState(7, 6, 7, 5, List.of())))
+                .contains("The upgrade to a newer version is finished, so the installed version cannot start")
+                .doesNotContain("Steps");
+    }
+
+    @Test
+    void anUpgradeIsCompleteWhenAllNodesRunTheInstalledVersion() {
+        List<Node> nodes = List.of(
+                new Node("a", true, "0.2.0", false),
+                new Node("b", true, "0.2.0", true),
+                new Node("c", false, "0.1.0", false));
+        assertThat(UpgradePlan.othersThanInstalled(
+                        new UpgradeFacts("0.2.0", true, nodes, Optional.of(CURRENT), List.of())))
+                .containsExactly("b", "c");
+    }
+
+    @Test
+    void anotherBuildOfTheSameVersionIsAnUpgradeToo() {
+        assertThat(plan(true, List.of(new Node("node-1", true, "0.2.0", true)), CURRENT))
+                .contains(
+                        "node-1 (control): 0.2.0, another build\n",
+                        "  2. troupe node stop NAME, then troupe node start NAME, one node after the other: node-1.",
+                        "  The API does not answer while the only control node restarts.");
+    }
+
+    @Test
+    void aNodeThatDoesNotReportItsVersionCannotWorkWithOthers() {
+        assertThat(plan(true, List.of(new Node("node-1", true, "", true)), CURRENT))
+                .contains(
+                        "database: schema 6, stays\n",
+                        "  3. troupe up, which starts node-1\n",
+                        "  All pods end with step 2",
+                        "Going back: possible with the same steps");
+    }
+
+    @Test
+    void saysWhenThereIsNothingToDo() {
+        assertThat(plan(true, List.of(new Node("node-1", true, "0.2.0", false)), CURRENT))
+                .endsWith("\n\nNothing to do: every node runs the installed version.");
+    }
+
+    @Test
+    void readsWhatNodesReport() {
+        JsonNode nodes = Json.read("""
+            {"items":[{"metadata":{"name":"a","labels":{"node-role.kubernetes.io/control-plane":""},
+                        "annotations":{"troupe.dev/version":"0.1.0"}}},
+                      {"metadata":{"name":"b"}}]}""");
+        JsonNode pods = Json.read("""
+            {"items":[{"metadata":{"name":"web","namespace":"shop"}},
+                      {"metadata":{"name":"db-0","namespace":"shop","annotations":{"troupe.dev/exclusive":"true"}}}]}""");
+        UpgradeFacts facts = UpgradeReader.facts(nodes, pods, false, Optional.of(CURRENT), name -> name.equals("b"));
+        assertThat(facts.nodes()).containsExactly(new Node("a", true, "0.1.0", false), new Node("b", false, "", true));
+        assertThat(facts.exclusivePods()).containsExactly("shop/db-0");
+    }
+
+    @Test
+    void theVersionIsThatOfTheBuild() throws Exception {
+        assertThat(Files.readString(Path.of("pom.xml"))).contains("<version>" + TroupeVersion.TEXT + "</version>");
+    }
+}

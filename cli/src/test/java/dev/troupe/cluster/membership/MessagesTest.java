@@ -1,0 +1,123 @@
+package dev.troupe.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.cli.rules.ProductClasses;
+import dev.troupe.protocol.WireMessage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The messages between nodes, in the format that other versions use: one of each in {@code messages/}. */
+class MessagesTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper CBOR = new CBORMapper();
+    private static final Config NAMES =
+            ConfigFactory.parseResources("application.conf").getConfig("troupe.messages");
+
+    private static ActorSystem<Void> actors;
+    private static Serialization serialization;
+
+    @BeforeAll
+    static void start() {
+        Config config = ConfigFactory.parseString("pekko.actor.provider = local")
+                .withFallback(ConfigFactory.parseResources("application.conf"))
+                .withFallback(ConfigFactory.defaultReference())
+                .resolve();
+        actors = ActorSystem.create(Behaviors.empty(), "troupe", config);
+        serialization = SerializationExtension.get(actors);
+    }
+
+    @AfterAll
+    static void stop() {
+        actors.terminate();
+    }
+
+    @Test
+    void readsAndWritesOneOfEachAsEarlierVersionsDo() throws IOException {
+        JsonNode samples = samples("1.json");
+        assertThat(samples.propertyStream().map(java.util.Map.Entry::getKey))
+                .containsExactlyInAnyOrderElementsOf(NAMES.root().keySet());
+        for (var sample : samples.properties()) {
+            Object message = read(CBOR.writeValueAsBytes(sample.getValue()), sample.getKey());
+            MessageSerializer serializer = (MessageSerializer) serialization.findSerializerFor(message);
+            assertThat(serializer.manifest(message)).isEqualTo(sample.getKey());
+            JsonNode written = CBOR.readTree(serialization.serialize(message).get());
+            assertThat(JSON.readTree(written.toString())).as(sample.getKey()).isEqualTo(sample.getValue());
+        }
+    }
+
+    /** Each request to write, with and without the decision of webhooks and policies. */
+    @Test
+    void readsAndWritesEachKindOfWrite() throws IOException {
+        for (JsonNode write : samples("object-write-1.json")) {
+            Object message = read(CBOR.writeValueAsBytes(write), "object-write");
+            JsonNode written = CBOR.readTree(serialization.serialize(message).get());
+            assertThat(JSON.readTree(written.toString())).isEqualTo(write);
+        }
+    }
+
+    /** Earlier versions ignore the object as it was before admission, as they do any field that they do not know. */
+    @Test
+    void aCreateCarriesTheObjectAsItWasSent() throws IOException {
+        ObjectNode write = (ObjectNode) samples("object-write-1.json")
+                .valueStream()
+                .filter(each -> each.at("/request/@type").asText().equals("create"))
+                .findFirst()
+                .orElseThrow();
+        write.withObject("/request/sent").put("kind", "Pod");
+        ObjectNode later = write.deepCopy();
+        later.withObject("/request").put("ofTomorrow", true);
+        Object message = read(CBOR.writeValueAsBytes(later), "object-write");
+        JsonNode written = CBOR.readTree(serialization.serialize(message).get());
+        assertThat(JSON.readTree(written.toString())).isEqualTo(write);
+    }
+
+    @Test
+    @Tag("thorough")
+    void everyMessageHasAName() {
+        Set<String> messages = ProductClasses.ALL.stream()
+                .filter(type -> type.isAssignableTo(WireMessage.class))
+                .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
+                .map(JavaClass::getName)
+                .collect(Collectors.toSet());
+        assertThat(NAMES.root().unwrapped().values()).containsExactlyInAnyOrderElementsOf(messages);
+    }
+
+    @Test
+    void namesTheMessageOfANewerVersionThatItDoesNotKnow() {
+        assertThatThrownBy(() -> read(new byte[0], "of-tomorrow"))
+                .hasMessageContaining("of-tomorrow")
+                .hasMessageContaining("another version");
+    }
+
+    private static Object read(byte[] bytes, String name) {
+        return serialization
+                .deserialize(bytes, MessageSerializer.IDENTIFIER, name)
+                .get();
+    }
+
+    private static JsonNode samples(String name) throws IOException {
+        try (InputStream file = MessagesTest.class.getResourceAsStream("/messages/" + name)) {
+            return JSON.readTree(file);
+        }
+    }
+}

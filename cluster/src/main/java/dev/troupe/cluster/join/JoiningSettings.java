@@ -1,0 +1,70 @@
+package dev.troupe.cluster.join;
+
+import com.typesafe.config.Config;
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.protocol.join.NodeCredentials;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The section {@code troupe.joining}, whose reference.conf explains each entry.
+ *
+ * @param announced whether the control nodes announce the endpoint's address
+ * @param workerDomains below which the names of workers may be in their certificates
+ * @param overlay the numbers of {@code troupe.overlay}
+ * @param firstTokens a file with tokens to create in the cluster
+ */
+public record JoiningSettings(
+        ClusterCidr podRange,
+        String serviceCidr,
+        String endpoint,
+        boolean announced,
+        List<String> certificateNames,
+        List<String> workerDomains,
+        NodeCredentials.Overlay overlay,
+        Optional<Path> firstTokens) {
+
+    public JoiningSettings {
+        certificateNames = List.copyOf(certificateNames);
+        workerDomains = List.copyOf(workerDomains);
+    }
+
+    /** @param root the whole configuration */
+    public static JoiningSettings from(Config root) {
+        Config config = root.getConfig("troupe.joining");
+        String tokens = config.getString("first-tokens");
+        return new JoiningSettings(
+                ClusterCidr.parse(config.getString("pod-cidr"), config.getInt("node-cidr-mask-size")),
+                config.getString("service-cidr"),
+                config.getString("endpoint"),
+                config.getBoolean("announced"),
+                config.getStringList("certificate-names"),
+                config.getStringList("worker-domains"),
+                new NodeCredentials.Overlay(root.getInt("troupe.overlay.vni"), root.getInt("troupe.overlay.port")),
+                tokens.isEmpty() ? Optional.empty() : Optional.of(Path.of(tokens)));
+    }
+
+    /**
+     * Whether a worker's certificate may contain this name or address. A worker chooses its name, and with that of a website
+     * it could pose as the website to all who trust the cluster's CA.
+     */
+    boolean certifies(String name) {
+        return !name.contains(".")
+                || CertificateAuthority.isAddress(name)
+                || workerDomains.stream().anyMatch(domain -> name.endsWith('.' + domain.toLowerCase(Locale.ROOT)));
+    }
+
+    /** The settings for a joining machine. */
+    NodeCredentials.Network network() {
+        return new NodeCredentials.Network(
+                podRange.toString(),
+                podRange.nodePrefix(),
+                serviceCidr,
+                overlay,
+                endpoint,
+                announced,
+                certificateNames);
+    }
+}

@@ -1,0 +1,283 @@
+package dev.troupe.cluster.join;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pem;
+import dev.troupe.pki.Pki;
+import dev.troupe.pki.SigningRequest;
+import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.join.NodeJoinService;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import java.net.InetAddress;
+import java.security.PublicKey;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Accepts or refuses machines as nodes: checks their requests, and issues their certificates and settings. */
+public final class NodeJoinHandler implements NodeJoinService {
+    private static final Set<String> ROLES = Set.of(JoinRequest.CONTROL, JoinRequest.WORKER);
+    private static final Pattern NAME =
+            Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
+    private static final int MAX_NAME = 253;
+    private static final int FORBIDDEN = 403;
+    private static final int CONFLICT = 409;
+
+    private final JoiningSettings settings;
+    private final Parts parts;
+    private final NodeIpamAllocator numbers;
+    private final ReservedNames reserved;
+
+    /**
+     * The settings and dependencies of a handler.
+     *
+     * @param name of this JVM's node
+     * @param address at which others reach it
+     * @param podSubnet its part of the pod network
+     * @param database for further control nodes; its URL is {@code embedded} if there cannot be any
+     * @param authority with its key
+     * @param apiNames in the API's certificate
+     */
+    public record Parts(
+            String name,
+            String address,
+            String podSubnet,
+            NodeCredentials.Control database,
+            CertificateAuthority authority,
+            Set<String> apiNames,
+            ObjectClient objects,
+            ChangeFeed feed,
+            EventRecorder events,
+            InstantSource clock) {}
+
+    public NodeJoinHandler(JoiningSettings settings, Parts parts) {
+        this.settings = settings;
+        this.parts = parts;
+        this.numbers = new NodeIpamAllocator(
+                parts.objects(),
+                parts.clock(),
+                settings.podRange(),
+                parts.name(),
+                settings.podRange().number(parts.podSubnet()));
+        Set<String> api = new HashSet<>(settings.certificateNames());
+        api.addAll(parts.apiNames());
+        this.reserved = new ReservedNames(
+                api,
+                IpNetwork.parseV4(settings.serviceCidr()),
+                InetAddress.ofLiteral(parts.address()).isLoopbackAddress());
+    }
+
+    @Override
+    public NodeCredentials admit(JoinRequest request, UserInfo caller) {
+        checkForm(request);
+        checkRole(request, caller);
+        PublicKey key = key(request.certificateRequest());
+        checkFree(request);
+        if (!request.control()) {
+            checkReserved(request);
+        }
+        int number = number(request.name());
+        return new NodeCredentials(
+                Pem.certificate(NodeIdentity.certify(
+                        parts.authority(),
+                        key,
+                        request.name(),
+                        Stream.concat(Stream.of(request.name()), request.addresses().stream())
+                                .filter(name -> request.control() || settings.certifies(name))
+                                .toList(),
+                        request.control() ? NodeIdentity.Role.CONTROL : NodeIdentity.Role.WORKER,
+                        parts.clock().instant())),
+                number,
+                settings.podRange().subnet(number).toString(),
+                settings.network(),
+                request.control() ? parts.database() : null);
+    }
+
+    /** A machine without a subnet has no Node object that could show the problem, so an event does. */
+    private int number(String name) {
+        try {
+            return numbers.claim(name);
+        } catch (ApiException e) {
+            if (e.code() == CONFLICT) {
+                ObjectNode node = Json.object().put("apiVersion", "v1").put("kind", "Node");
+                node.putObject("metadata").put("name", name);
+                StoredObject refused = StoredObject.of(ResourceKey.clusterScoped(Resources.NODES, name), node);
+                parts.events().record(refused, "", "Warning", "CIDRNotAvailable", Failures.text(e), "joining");
+            }
+            throw e;
+        }
+    }
+
+    /** Reserved names are left out: certificates from before their reservation are renewed without them. */
+    @Override
+    public String renew(String node, List<String> addresses, String certificateRequest) {
+        return Pem.certificate(NodeIdentity.certify(
+                parts.authority(),
+                key(certificateRequest),
+                node,
+                Stream.concat(Stream.of(node), addresses.stream())
+                        .filter(name -> reserved.refusal(name).isEmpty() && settings.certifies(name))
+                        .toList(),
+                NodeIdentity.Role.WORKER,
+                parts.clock().instant()));
+    }
+
+    @Override
+    public boolean mayHavePods(String node, IpNetwork addresses) {
+        OptionalInt part = settings.podRange().numberOf(addresses);
+        if (part.isEmpty()) {
+            return false;
+        }
+        NodeCidrAllocations known = numbers.known(parts.feed());
+        if (known.of(node).isPresent()) {
+            return known.of(node).equals(part);
+        }
+        // The nodes of a local cluster have theirs from its configuration.
+        return !known.byName().containsValue(part.getAsInt())
+                && parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
+                        .filter(other -> !other.key().name().equals(node))
+                        .flatMap(other -> IpNetwork.read(Json.text(other.tree().path("spec"), "podCIDR")).stream())
+                        .noneMatch(addresses::overlaps);
+    }
+
+    private static void checkForm(JoinRequest request) {
+        if (request.name().length() > MAX_NAME || !NAME.matcher(request.name()).matches()) {
+            throw ApiException.badRequest("the node name \"" + request.name()
+                    + "\" is not a lowercase RFC 1123 subdomain (lower case letters, digits, '-' and '.')");
+        }
+        if (!ROLES.containsAll(request.roles())) {
+            throw ApiException.badRequest("roles must be among " + new TreeSet<>(ROLES) + ": " + request.roles());
+        }
+        for (String address : request.addresses()) {
+            if (!isAddress(address)) {
+                throw ApiException.badRequest("not an IPv4 address at which others can reach a node: " + address);
+            }
+        }
+    }
+
+    private static boolean isAddress(String text) {
+        return IpAddress.readV4(text)
+                .map(IpAddress::toInetAddress)
+                .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
+                .isPresent();
+    }
+
+    /** A control node gets the CA's key, so a token for workers is not enough. */
+    private void checkRole(JoinRequest request, UserInfo caller) {
+        if (!request.control()) {
+            return;
+        }
+        if (!caller.groups().contains(BootstrapTokenSecret.CONTROL_GROUP)
+                && !caller.groups().contains(Pki.MASTERS)) {
+            throw refused(
+                    FORBIDDEN,
+                    "Forbidden",
+                    "this token lets workers join, but not control nodes; make one with"
+                            + " `troupe token create --control-plane --print-join-command`");
+        }
+        if (parts.database().databaseUrl().equals("embedded")) {
+            throw refused(
+                    CONFLICT,
+                    "Conflict",
+                    "this cluster keeps its journal in a database embedded in the node " + parts.name()
+                            + ", so it can have no second control node; clusters that were made with"
+                            + " `troupe init --database jdbc:postgresql://…` can");
+        }
+    }
+
+    private static PublicKey key(String certificateRequest) {
+        try {
+            return SigningRequest.verifiedKey(certificateRequest);
+        } catch (IllegalArgumentException e) {
+            throw ApiException.badRequest(Failures.text(e));
+        }
+    }
+
+    /** Nobody may get a certificate for the name or an address of another node. */
+    private void checkFree(JoinRequest request) {
+        ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, request.name());
+        Optional<StoredObject> before = parts.feed().find(key);
+        if (request.name().equals(parts.name())
+                || before.filter(NodeJoinHandler::isReady).isPresent()) {
+            throw ApiException.conflict(
+                    key, "a node with this name is Ready; choose another with --node-name, or delete that node first");
+        }
+        if (!request.control() && before.filter(NodeJoinHandler::isControl).isPresent()) {
+            throw ApiException.conflict(
+                    key, "a control node has this name; choose another with --node-name, or delete that node first");
+        }
+        Set<String> taken = new HashSet<>();
+        taken.add(parts.address());
+        for (StoredObject node :
+                parts.feed().list(FeedFilter.of(Resources.NODES)).objects()) {
+            if (!node.key().equals(key)) {
+                addresses(node).forEach(taken::add);
+            }
+        }
+        for (String address : request.addresses()) {
+            if (taken.contains(address)) {
+                throw ApiException.conflict(key, "the address " + address + " belongs to another node");
+            }
+            if (address.equals(settings.network().announcedAddress())) {
+                throw ApiException.conflict(key, "the address " + address + " is announced by the control nodes");
+            }
+        }
+        if (taken.contains(request.name())) {
+            throw ApiException.conflict(key, "another node is reachable under this name; choose one with --node-name");
+        }
+    }
+
+    private void checkReserved(JoinRequest request) {
+        reserved.refusal(request.name()).ifPresent(why -> {
+            throw ApiException.forbidden(
+                    ResourceKey.clusterScoped(Resources.NODES, request.name()),
+                    why + "; choose another with --node-name");
+        });
+        for (String address : request.addresses()) {
+            reserved.refusal(address).ifPresent(why -> {
+                throw ApiException.forbidden(
+                        ResourceKey.clusterScoped(Resources.NODES, request.name()),
+                        why + "; choose another with --apiserver-advertise-address");
+            });
+        }
+    }
+
+    private static boolean isControl(StoredObject node) {
+        return node.header().labels().containsKey(NodeKeys.CONTROL_LABEL);
+    }
+
+    private static boolean isReady(StoredObject node) {
+        return Conditions.isTrue(node.tree(), "Ready");
+    }
+
+    private static List<String> addresses(StoredObject node) {
+        return node.tree().path("status").path("addresses").findValuesAsText("address");
+    }
+
+    private static ApiException refused(int code, String reason, String message) {
+        return new ApiException(code, reason, message, "", "", "", List.of(), 0);
+    }
+}

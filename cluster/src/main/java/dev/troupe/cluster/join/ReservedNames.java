@@ -1,0 +1,56 @@
+package dev.troupe.cluster.join;
+
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpNetwork;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Names and addresses that no worker's certificate may contain: with it, the worker could impersonate the API or a
+ * Service.
+ *
+ * @param api the names in the API's own certificate
+ * @param services the range of cluster IPs
+ * @param onLoopback whether the control nodes have loopback addresses, as when all nodes are on one machine
+ */
+record ReservedNames(Set<String> api, IpNetwork services, boolean onLoopback) {
+    /** The API's names in every cluster, and every machine's names for itself; with all names below them. */
+    private static final List<String> ROOTS = List.of("kubernetes", "localhost");
+
+    /** The parents of Services' names. */
+    private static final List<String> DOMAINS = List.of("svc", "cluster.local", "localhost");
+
+    ReservedNames {
+        api = Set.copyOf(api);
+    }
+
+    /** Why no worker's certificate may contain this name or IPv4 address; empty if it may. */
+    Optional<String> refusal(String text) {
+        String name = text.toLowerCase(Locale.ROOT);
+        Optional<IpAddress> literal = IpAddress.readV4(name);
+        if (literal.isPresent()) {
+            return ofAddress(name, literal.get());
+        }
+        if (ROOTS.stream().anyMatch(root -> name.equals(root) || name.startsWith(root + '.'))
+                || DOMAINS.stream().anyMatch(domain -> name.equals(domain) || name.endsWith('.' + domain))) {
+            return Optional.of("the name " + text + " is reserved for the API, Services and machines' own use");
+        }
+        return ofApi(name);
+    }
+
+    private Optional<String> ofAddress(String address, IpAddress literal) {
+        if (services.contains(literal)) {
+            return Optional.of("the address " + address + " is in the range of Services, " + services);
+        }
+        if (!onLoopback && literal.toInetAddress().isLoopbackAddress()) {
+            return Optional.of("other nodes cannot reach the loopback address " + address);
+        }
+        return ofApi(address);
+    }
+
+    private Optional<String> ofApi(String name) {
+        return api.contains(name) ? Optional.of(name + " is a name of the API") : Optional.empty();
+    }
+}

@@ -1,0 +1,309 @@
+package dev.troupe.cluster.membership;
+
+import dev.troupe.protocol.WireMessage;
+import dev.troupe.protocol.node.NodeLease;
+import dev.troupe.protocol.time.BackOff;
+import dev.troupe.service.adapter.LinkAnnouncer;
+import dev.troupe.service.port.Announcer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The address of the API that moves between the control nodes. One of these actors runs on each control node. The
+ * oldest reachable node that offers itself gets the address. A node withdraws its offer when it leaves, and while it has
+ * no lease.
+ *
+ * <p>A node with a lease keeps the address until the next one reports that it has it, so that the API is always
+ * reachable. It then answers the requests in progress on its old connections, and removes the address. Meanwhile both
+ * nodes have it, and one ARP request from the old one would turn clients back to it. So the new one repeats its
+ * announcement for some time.
+ */
+public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
+    static final ServiceKey<Command> KEY = WireMessage.serviceKey("troupe-shared-address");
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** How long a new holder repeats its announcement: longer than the old one may keep the address. */
+    private static final Duration ANNOUNCE_FOR = Duration.ofSeconds(20);
+
+    /** A lease that is renewed a little late does not move the address: each move breaks connections. */
+    private static final Duration LATE_RENEWAL = Duration.ofSeconds(1);
+
+    /** How often a node that hands over asks whether another one has the address. */
+    private static final Duration ASK_EVERY = Duration.ofMillis(100);
+
+    /** How long a leaving node waits for another to take over, however busy that is. */
+    private static final Duration LONGEST_HAND_OVER = Duration.ofSeconds(15);
+
+    /** How long a new actor leaves the address to older members that have not offered themselves yet. */
+    private static final Duration DEFERENCE = Duration.ofSeconds(3);
+
+    private final long begun = System.nanoTime();
+    private final String address;
+    private final NodeLease lease;
+    private final Announcer announcer;
+    private final Supplier<CompletionStage<Void>> drain;
+    private final Cluster cluster;
+    private final TimerScheduler<Command> timers;
+    private Set<ActorRef<Command>> offers = Set.of();
+    private boolean offered;
+    private long leasedAt = System.nanoTime();
+    private long takenAt = System.nanoTime();
+
+    /** Completed when another node has the address; null while this node stays. */
+    private @Nullable CompletableFuture<Done> handedOver;
+
+    /** Whether this node waits until another one has the address. */
+    private boolean handingOver;
+
+    private boolean draining;
+
+    /** Messages of this actor. */
+    sealed interface Command {}
+
+    private record Look() implements Command {}
+
+    private record Offers(Set<ActorRef<Command>> refs) implements Command {}
+
+    private record Leave(CompletableFuture<Done> handedOver) implements Command {}
+
+    private record AskAround() implements Command {}
+
+    private record Drained() implements Command {}
+
+    /** From a node that hands over: the node that has the address replies. */
+    record HasAnybody(ActorRef<Command> replyTo) implements Command, WireMessage {}
+
+    /** Another node has the address. */
+    record Taken() implements Command, WireMessage {}
+
+    /**
+     * Offers this node as soon as the API serves, and withdraws it before the node leaves.
+     *
+     * @param address an IPv4 address on the nodes' own network; empty for none
+     * @param own this node's own address there
+     * @param drain closes the connections to the address after the responses to their requests in progress
+     */
+    public static void start(
+            ActorSystem<?> system, String address, String own, NodeLease lease, Supplier<CompletionStage<Void>> drain) {
+        if (address.isEmpty()) {
+            return;
+        }
+        ActorRef<Command> actor = system.systemActorOf(
+                Behaviors.supervise(create(address, lease, new LinkAnnouncer(own), drain))
+                        .onFailure(BackOff.HOST.restart()),
+                "shared-address",
+                Props.empty());
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "shared-address", () -> leave(actor));
+    }
+
+    static Behavior<Command> create(
+            String address, NodeLease lease, Announcer announcer, Supplier<CompletionStage<Void>> drain) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new ApiVirtualIp(context, timers, address, lease, announcer, drain)));
+    }
+
+    /** Withdraws the node's offer; completed when another node has the address, or after the longest time for that. */
+    static CompletionStage<Done> leave(ActorRef<Command> actor) {
+        CompletableFuture<Done> handedOver = new CompletableFuture<>();
+        actor.tell(new Leave(handedOver));
+        return handedOver.completeOnTimeout(Done.getInstance(), LONGEST_HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Removes the address if it is left from a JVM that was killed. */
+    public static void clear(String address) {
+        if (!address.isEmpty()) {
+            LinkAnnouncer.withdraw(address);
+        }
+    }
+
+    private ApiVirtualIp(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            String address,
+            NodeLease lease,
+            Announcer announcer,
+            Supplier<CompletionStage<Void>> drain) {
+        super(context);
+        this.drain = drain;
+        this.timers = timers;
+        this.address = address;
+        this.lease = lease;
+        this.announcer = announcer;
+        this.cluster = Cluster.get(context.getSystem());
+        offer(true);
+        ActorRef<Receptionist.Listing> listings = context.messageAdapter(
+                Receptionist.Listing.class, listing -> new Offers(Set.copyOf(listing.getServiceInstances(KEY))));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
+        timers.startTimerWithFixedDelay(new Look(), POLL_INTERVAL);
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Command.class, this::on)
+                .onSignal(PostStop.class, stopped -> {
+                    announcer.give(address);
+                    return this;
+                })
+                .build();
+    }
+
+    private Behavior<Command> on(Command command) {
+        switch (command) {
+            case Look look -> {
+                look();
+                announceAgain();
+            }
+            case Offers(var refs) -> {
+                offers = refs;
+                look();
+            }
+            case Leave leave -> leave(leave.handedOver());
+            case AskAround ask ->
+                others().forEach(other -> other.tell(new HasAnybody(getContext().getSelf())));
+            case HasAnybody(var replyTo) -> {
+                if (!handingOver && announcer.holds(address)) {
+                    replyTo.tell(new Taken());
+                }
+            }
+            case Taken taken -> drain();
+            case Drained drained -> {
+                // If two nodes answered for one address, its clients would be split between them.
+                draining = false;
+                endHandOver();
+                announcer.give(address);
+                getContext().getLog().info("another node serves the API on {}", address);
+                if (handedOver != null) {
+                    handedOver.complete(Done.getInstance());
+                }
+            }
+        }
+        return this;
+    }
+
+    private void leave(CompletableFuture<Done> whenHandedOver) {
+        handedOver = whenHandedOver;
+        offer(false);
+        if (others().isEmpty() || !announcer.holds(address)) {
+            whenHandedOver.complete(Done.getInstance());
+        } else {
+            beginHandOver();
+        }
+    }
+
+    private void beginHandOver() {
+        if (!handingOver) {
+            handingOver = true;
+            timers.startTimerWithFixedDelay(new AskAround(), ASK_EVERY);
+        }
+    }
+
+    private void endHandOver() {
+        handingOver = false;
+        timers.cancel(new AskAround());
+    }
+
+    private void drain() {
+        if (handingOver && !draining) {
+            draining = true;
+            getContext().pipeToSelf(drain.get(), (done, failure) -> new Drained());
+        }
+    }
+
+    /** Without an offer, the next oldest node takes the address. */
+    private void offer(boolean offers) {
+        if (offers != offered) {
+            offered = offers;
+            ActorRef<Command> self = getContext().getSelf();
+            getContext()
+                    .getSystem()
+                    .receptionist()
+                    .tell(offers ? Receptionist.register(KEY, self) : Receptionist.deregister(KEY, self));
+        }
+    }
+
+    private List<ActorRef<Command>> others() {
+        return offers.stream()
+                .filter(offer -> !offer.equals(getContext().getSelf()))
+                .toList();
+    }
+
+    private void look() {
+        boolean leased = lease.valid();
+        if (leased) {
+            leasedAt = System.nanoTime();
+        }
+        offer(handedOver == null && System.nanoTime() - leasedAt <= LATE_RENEWAL.toNanos());
+        boolean held = announcer.holds(address);
+        boolean mine = handedOver == null && isOldestOffer();
+        if (held && !leased) {
+            if (handedOver == null) {
+                endHandOver();
+            }
+            announcer.give(address);
+            getContext().getLog().info("this node has no lease and no longer serves the API on {}", address);
+        } else if (held && !mine) {
+            beginHandOver();
+        } else if (held && !draining) {
+            endHandOver();
+        } else if (!held && mine && leased) {
+            announcer.take(address);
+            takenAt = System.nanoTime();
+            getContext().getLog().info("this node serves the API on {}", address);
+        }
+    }
+
+    private void announceAgain() {
+        if (!handingOver && System.nanoTime() - takenAt < ANNOUNCE_FOR.toNanos() && announcer.holds(address)) {
+            announcer.announce(address);
+        }
+    }
+
+    /**
+     * If all nodes start at the same time, each sees its own offer first. If each took the address until it saw the
+     * others, clients would lose their new connections.
+     */
+    private boolean isOldestOffer() {
+        var state = cluster.state();
+        boolean defers = System.nanoTime() - begun < DEFERENCE.toNanos();
+        Member oldest = null;
+        for (Member member : state.getMembers()) {
+            boolean offered = offers.stream().anyMatch(offer -> isAt(offer, member));
+            boolean counts = !state.getUnreachable().contains(member)
+                    && (offered || (defers && member.hasRole(ClusterFormation.CONTROL_ROLE)));
+            if (counts && (oldest == null || member.isOlderThan(oldest))) {
+                oldest = member;
+            }
+        }
+        return cluster.selfMember().equals(oldest);
+    }
+
+    private boolean isAt(ActorRef<Command> offer, Member member) {
+        return offer.path().address().hasLocalScope()
+                ? member.equals(cluster.selfMember())
+                : offer.path().address().equals(member.address());
+    }
+}

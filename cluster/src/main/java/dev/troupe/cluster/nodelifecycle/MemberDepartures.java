@@ -1,0 +1,87 @@
+package dev.troupe.cluster.nodelifecycle;
+
+import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+
+/** When and how members left the cluster, and the resulting reachability of each node. */
+final class MemberDepartures {
+    /** Prefix of the member role that contains the node's name. */
+    static final String NAME_ROLE = "name-";
+
+    /** How long a node that this control node has never heard of is only away. */
+    private static final Duration FIRST_CONTACT = Duration.ofSeconds(60);
+
+    private final Instant begun;
+    private final Duration joinGrace;
+    private final Duration restartGrace;
+    private final Map<String, Departure> departures = new HashMap<>();
+
+    private record Departure(Instant at, boolean graceful) {}
+
+    /**
+     * @param begun when this node started to watch
+     * @param joinGrace how long after that time a missing node may still be joining
+     * @param restartGrace how long a node may be away after an orderly shutdown
+     */
+    MemberDepartures(Instant begun, Duration joinGrace, Duration restartGrace) {
+        this.begun = begun;
+        this.joinGrace = joinGrace;
+        this.restartGrace = restartGrace;
+    }
+
+    void removed(Member member, MemberStatus before, Instant now) {
+        departures.put(nameOf(member), new Departure(now, before.equals(MemberStatus.exiting())));
+    }
+
+    void present(Member member) {
+        departures.remove(nameOf(member));
+    }
+
+    /** The node's name, empty for a member without that role. */
+    static String nameOf(Member member) {
+        for (String role : member.getRoles()) {
+            if (role.startsWith(NAME_ROLE)) {
+                return role.substring(NAME_ROLE.length());
+            }
+        }
+        return "";
+    }
+
+    static boolean isMember(String node, ClusterEvent.CurrentClusterState state) {
+        for (Member member : state.getMembers()) {
+            if (member.hasRole(NAME_ROLE + node)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The time since the node left, or since this node started to watch. */
+    Duration absence(String node, Instant now) {
+        Departure departure = departures.get(node);
+        return Duration.between(departure == null ? begun : departure.at(), now);
+    }
+
+    NodeReachability presence(String node, ClusterEvent.CurrentClusterState state, Instant now) {
+        for (Member member : state.getMembers()) {
+            if (member.hasRole(NAME_ROLE + node)) {
+                return state.getUnreachable().contains(member) ? NodeReachability.LOST : NodeReachability.HERE;
+            }
+        }
+        Departure departure = departures.get(node);
+        if (departure == null) {
+            if (now.isBefore(begun.plus(joinGrace))) {
+                return NodeReachability.UNKNOWN;
+            }
+            return now.isBefore(begun.plus(FIRST_CONTACT)) ? NodeReachability.AWAY : NodeReachability.LOST;
+        }
+        boolean expected = departure.graceful() && now.isBefore(departure.at().plus(restartGrace));
+        return expected ? NodeReachability.AWAY : NodeReachability.LOST;
+    }
+}

@@ -1,0 +1,126 @@
+package dev.troupe.cluster.nodelifecycle.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.Timestamps;
+import dev.troupe.protocol.node.ShutdownNotice;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the conditions of unreachable nodes, and the taints that follow from conditions, as Kubernetes' node
+ * lifecycle controller does.
+ */
+public final class NodeHealthPlan {
+    /** The prefix of the taints for a node's health. */
+    private static final String PREFIX = "node.kubernetes.io/";
+
+    static final String UNREACHABLE = PREFIX + "unreachable";
+    private static final String NOT_READY = PREFIX + "not-ready";
+    private static final Map<String, String> PRESSURE = new TreeMap<>(Map.of(
+            "MemoryPressure", PREFIX + "memory-pressure",
+            "DiskPressure", PREFIX + "disk-pressure",
+            "PIDPressure", PREFIX + "pid-pressure"));
+
+    private NodeHealthPlan() {}
+
+    /** The merge patch for the status of an unreachable node; null if the status is correct. */
+    public static @Nullable ObjectNode statusPatch(JsonNode node, NodeReachability presence, Instant now) {
+        if (presence == NodeReachability.HERE || presence == NodeReachability.UNKNOWN) {
+            return null; // the node's own agent reports its status
+        }
+        JsonNode present = node.path("status").path("conditions");
+        ArrayNode conditions = Conditions.copy(present);
+        for (JsonNode condition : present) {
+            if (!Json.text(condition, "status").equals("Unknown")) {
+                Conditions.set(conditions, Json.text(condition, "type"), "Unknown", now)
+                        .put("reason", "NodeStatusUnknown")
+                        .put("message", "Kubelet stopped posting node status.");
+            }
+        }
+        if (conditions.equals(present) || conditions.isEmpty()) {
+            return null;
+        }
+        ObjectNode patch = Json.object();
+        patch.putObject("status").set("conditions", conditions);
+        return patch;
+    }
+
+    /**
+     * The merge patch that adds the taints for the node's health and removes outdated ones; null if they are correct.
+     * It contains the object's revision, since it replaces the whole list.
+     */
+    public static @Nullable ObjectNode taintPatch(
+            JsonNode node, String revision, NodeReachability presence, Instant now) {
+        if (presence == NodeReachability.UNKNOWN) {
+            return null;
+        }
+        Map<String, String> desired = desired(node, presence);
+        ArrayNode taints = Json.array();
+        boolean changed = false;
+        for (JsonNode taint : node.path("spec").path("taints")) {
+            String key = Json.text(taint, "key");
+            String name = key + ':' + Json.text(taint, "effect");
+            if (!isHealth(key) || desired.remove(name) != null) {
+                taints.add(taint);
+            } else {
+                changed = true;
+            }
+        }
+        for (String name : desired.keySet()) {
+            int colon = name.lastIndexOf(':');
+            ObjectNode taint =
+                    taints.addObject().put("key", name.substring(0, colon)).put("effect", name.substring(colon + 1));
+            taint.put("timeAdded", Timestamps.format(now));
+            changed = true;
+        }
+        if (!changed) {
+            return null;
+        }
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").put("resourceVersion", revision);
+        if (taints.isEmpty()) {
+            patch.putObject("spec").putNull("taints");
+        } else {
+            patch.putObject("spec").set("taints", taints);
+        }
+        return patch;
+    }
+
+    private static boolean isHealth(String key) {
+        return key.equals(UNREACHABLE) || key.equals(NOT_READY) || PRESSURE.containsValue(key);
+    }
+
+    /** Taints as {@code key:effect}, sorted. */
+    private static Map<String, String> desired(JsonNode node, NodeReachability presence) {
+        Map<String, String> desired = new LinkedHashMap<>();
+        switch (presence) {
+            case LOST -> {
+                desired.put(UNREACHABLE + ":NoSchedule", "");
+                desired.put(UNREACHABLE + ":NoExecute", "");
+            }
+            case AWAY, UNKNOWN -> desired.put(UNREACHABLE + ":NoSchedule", "");
+            case HERE -> {
+                if (Conditions.status(node, "Ready").equals("False")) {
+                    desired.put(NOT_READY + ":NoSchedule", "");
+                    // An agent that shuts down ends its pods itself, and some of them are to run again after the boot.
+                    if (!ShutdownNotice.isOn(node)) {
+                        desired.put(NOT_READY + ":NoExecute", "");
+                    }
+                }
+                PRESSURE.forEach((type, taint) -> {
+                    if (Conditions.isTrue(node, type)) {
+                        desired.put(taint + ":NoSchedule", "");
+                    }
+                });
+            }
+        }
+        return desired;
+    }
+}

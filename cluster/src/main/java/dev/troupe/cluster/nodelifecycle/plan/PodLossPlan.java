@@ -1,0 +1,91 @@
+package dev.troupe.cluster.nodelifecycle.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.Timestamps;
+import dev.troupe.api.select.Taint;
+import dev.troupe.api.select.Toleration;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.pod.NodeLost;
+import dev.troupe.protocol.pod.PodMobility;
+import dev.troupe.protocol.pod.PodPhases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the conditions of a pod whose node is lost. They delete nothing, and the node's agent undoes them. */
+public final class PodLossPlan {
+    /** How long a report of the agent stands against the control plane's belief that the node is lost. */
+    private static final Duration REPORT_STANDS = Duration.ofSeconds(10);
+
+    /** Kubernetes' default toleration. A pod that tolerates more asks to wait for its node. */
+    private static final long USUAL_TOLERATION_SECONDS = 300;
+
+    private static final Set<String> REPLICATING = Set.of("ReplicaSet", "ReplicationController");
+
+    private PodLossPlan() {}
+
+    /** Whether a replacement may start while this pod may still run, and could start on another node. */
+    public static boolean isReplaceable(StoredObject pod, ChangeFeed feed) {
+        List<Toleration> tolerations = Toleration.of(pod.view().at("/spec/tolerations"));
+        return pod.header().owners().stream()
+                        .anyMatch(owner -> owner.controller() && REPLICATING.contains(owner.kind()))
+                && !pod.header().terminating()
+                && !ExclusivePods.is(pod.view())
+                && tolerating(tolerations, "NoSchedule").findAny().isEmpty()
+                && tolerating(tolerations, "NoExecute")
+                        .allMatch(each -> each.seconds() != null && each.seconds() <= USUAL_TOLERATION_SECONDS)
+                && PodMobility.of(pod, feed) == PodMobility.MOVABLE;
+    }
+
+    private static Stream<Toleration> tolerating(List<Toleration> tolerations, String effect) {
+        Taint taint = new Taint(NodeHealthPlan.UNREACHABLE, "", effect, null);
+        return tolerations.stream().filter(toleration -> toleration.tolerates(taint));
+    }
+
+    /**
+     * Whether the agent has just reported on the pod. A returning node's reports can arrive before its heartbeat, and its
+     * replacements go then, so the pod must stay in its Services.
+     */
+    public static boolean isJustReported(StoredObject pod, Instant lostSince, Instant now) {
+        return isJust(Conditions.find(pod.view(), "Ready"), "True", lostSince, now)
+                || isJust(Conditions.find(pod.view(), NodeLost.CONDITION), "False", lostSince, now);
+    }
+
+    private static boolean isJust(JsonNode condition, String status, Instant lostSince, Instant now) {
+        Instant at = Timestamps.parse(Json.text(condition, "lastTransitionTime"));
+        return Json.text(condition, "status").equals(status)
+                && at != null
+                && !at.isBefore(lostSince)
+                && Duration.between(at, now).abs().compareTo(REPORT_STANDS) < 0;
+    }
+
+    /**
+     * The strategic merge patch for the status; null if it is correct. The pod leaves its Services.
+     *
+     * @param replace whether its owner is to start a replacement
+     */
+    public static @Nullable ObjectNode statusPatch(StoredObject pod, boolean replace, Instant now) {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").put("resourceVersion", Long.toString(pod.revision()));
+        ObjectNode status = patch.putObject("status");
+        if (Conditions.isTrue(pod.view(), "Ready")) {
+            explain(Conditions.set(status, "Ready", false, now));
+        }
+        if (replace && !Conditions.isTrue(pod.view(), NodeLost.CONDITION)) {
+            explain(Conditions.set(status, NodeLost.CONDITION, true, now));
+        }
+        return status.isEmpty() || PodPhases.finished(pod) ? null : patch;
+    }
+
+    private static void explain(ObjectNode condition) {
+        condition.put("reason", "NodeNotReady").put("message", "The node's agent does not answer.");
+    }
+}

@@ -1,0 +1,211 @@
+package dev.troupe.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real watchdog, with a process in place of the JVM and one in a real control group in place of a pod. */
+@SuppressWarnings("NullAway.Init") // JUnit sets the folder, and every test starts with a pod
+class ITWatchdog {
+    private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
+    private static final long LEASE_MILLIS = 1500;
+
+    private final String root = "/troupe-watchdog-" + ProcessHandle.current().pid();
+    private final List<Process> processes = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    private Path state;
+    private Path exclusive;
+    private String uid;
+    private Path top;
+    private Process pod;
+
+    @BeforeEach
+    void startPod() throws IOException {
+        state = Files.createDirectory(folder.resolve("state"));
+        exclusive = Files.createDirectory(folder.resolve("exclusive"));
+        uid = UUID.randomUUID().toString();
+        boolean unified = Files.exists(CGROUPS.resolve("cgroup.controllers"));
+        top = (unified ? CGROUPS : CGROUPS.resolve("pids")).resolve(root.substring(1));
+        Path group = top.resolve("besteffort/pod" + uid + "/container");
+        Files.createDirectories(group);
+        pod = start(List.of("sleep", "1000"));
+        Files.writeString(group.resolve("cgroup.procs"), Long.toString(pod.pid()), StandardOpenOption.WRITE);
+        Files.createFile(exclusive.resolve(uid));
+    }
+
+    @AfterEach
+    void endAll() throws Exception {
+        for (Process process : processes) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().waitFor();
+        }
+        await().untilAsserted(() -> {
+            try (var groups = Files.walk(top)) {
+                for (Path each : groups.filter(Files::isDirectory)
+                        .sorted(Comparator.reverseOrder())
+                        .toList()) {
+                    Files.deleteIfExists(each);
+                }
+            }
+        });
+    }
+
+    private Process start(List<String> command) throws IOException {
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("said-" + processes.size()).toFile())
+                .start();
+        processes.add(process);
+        return process;
+    }
+
+    private Process watch(String script) throws IOException {
+        Process watchdog = watchdog("bash", "-c", script);
+        await().until(() -> Files.exists(state.resolve("node.pid")) && Files.exists(state.resolve("lease.pipe")));
+        return watchdog;
+    }
+
+    private Process watchdog(String... what) throws IOException {
+        Path program = folder.resolve("watchdog.sh");
+        Watchdog.write(program);
+        List<String> command =
+                new ArrayList<>(List.of("bash", program.toString(), state.toString(), exclusive.toString(), root, "-"));
+        command.addAll(List.of(what));
+        return start(command);
+    }
+
+    private void renew() throws IOException {
+        String uptime = Files.readString(Path.of("/proc/uptime"));
+        long now = Math.round(Double.parseDouble(uptime.substring(0, uptime.indexOf(' '))) * 1000);
+        Files.writeString(state.resolve("lease.pipe"), now + LEASE_MILLIS + "\n", StandardOpenOption.WRITE);
+    }
+
+    @Test
+    void stopsExclusivePodsWhenTheLeaseEndsAndNotBefore() throws Exception {
+        renewInState();
+        watch("sleep 1000");
+        long last = 0;
+        for (int i = 0; i < 4; i++) {
+            renew();
+            last = System.nanoTime();
+            assertThat(pod.waitFor(LEASE_MILLIS / 3, TimeUnit.MILLISECONDS))
+                    .as("while the lease is renewed")
+                    .isFalse();
+        }
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        long lived = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last);
+        assertThat(lived).isGreaterThanOrEqualTo(LEASE_MILLIS - 100).isLessThan(LEASE_MILLIS + 3000);
+    }
+
+    @Test
+    void givesAPodItsOwnTimeAfterTheJvmAndTheLeaseHaveEnded() throws Exception {
+        Files.writeString(exclusive.resolve(uid), "2000\n");
+        long began = System.nanoTime();
+        renewInState();
+        watch("exit 137");
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))
+                .isGreaterThanOrEqualTo(LEASE_MILLIS + 2000 - 100);
+        Path note = exclusive.resolve(".stopped-" + uid);
+        await().ignoreExceptions()
+                .until(() -> Long.parseLong(Files.readString(note).strip()) >= 2000);
+    }
+
+    @Test
+    void stopsNothingForRenewalsThatItReadsLate() throws Exception {
+        Files.writeString(state.resolve("lease.until"), "1\n");
+        Files.delete(exclusive.resolve(uid));
+        Process watchdog = watch("sleep 1000");
+        await().until(() -> Files.readString(folder.resolve("said-1")).contains("has expired"));
+        signal("-STOP", watchdog);
+        Files.createFile(exclusive.resolve(uid));
+        StringBuilder renewals = new StringBuilder();
+        for (int old = 2; old < 500; old++) {
+            renewals.append(old).append('\n');
+        }
+        String newest = Long.MAX_VALUE / 2 + "\n";
+        Files.writeString(state.resolve("lease.pipe"), renewals + newest, StandardOpenOption.WRITE);
+        signal("-CONT", watchdog);
+        await().until(() -> Files.readString(state.resolve("lease.until")).equals(newest));
+        assertThat(pod.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
+    }
+
+    private void signal(String signal, Process process) throws Exception {
+        assertThat(start(List.of("bash", "-c", "kill " + signal + " " + process.pid()))
+                        .waitFor())
+                .isZero();
+    }
+
+    /** The state of an earlier watchdog, so that a new one does not start with an expired lease. */
+    private void renewInState() throws IOException {
+        String uptime = Files.readString(Path.of("/proc/uptime"));
+        long now = Math.round(Double.parseDouble(uptime.substring(0, uptime.indexOf(' '))) * 1000);
+        Files.writeString(state.resolve("lease.until"), now + LEASE_MILLIS + "\n");
+    }
+
+    /** Another reader of the pipe would remove renewals, and so end the lease. */
+    @Test
+    void onlyItsUserReadsAndWritesItsPipe() throws IOException {
+        renewInState();
+        watch("sleep 1000");
+        assertThat(Files.getPosixFilePermissions(state.resolve("lease.pipe")))
+                .containsExactlyInAnyOrder(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+    }
+
+    @Test
+    void outlivesTheJvmUntilThePodsAreStopped() throws Exception {
+        renewInState();
+        Process watchdog = watch("exit 137");
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(watchdog.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(watchdog.exitValue()).isZero();
+    }
+
+    @Test
+    void followsAJvmThatAnotherStarted() throws Exception {
+        renewInState();
+        Process jvm = start(List.of("sleep", "1000"));
+        Process before = watchdog("--follow", Long.toString(jvm.pid()));
+        await().until(() -> Files.exists(state.resolve("lease.pipe")));
+        Process watchdog = watchdog("--follow", Long.toString(jvm.pid()));
+        assertThat(before.waitFor(20, TimeUnit.SECONDS)).as("one is enough").isTrue();
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(jvm.isAlive()).isTrue();
+        assertThat(watchdog.isAlive()).isTrue();
+        jvm.destroy();
+        assertThat(watchdog.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void startsAJvmAgainThatOthersTookForDead() throws Exception {
+        Path count = folder.resolve("count");
+        Process watchdog = watch("echo >> " + count + "; [ $(wc -l < " + count + ") = 3 ] || exit 75; exit 0");
+        await().until(() -> !watchdog.isAlive());
+        assertThat(Files.readAllLines(count)).hasSize(3);
+    }
+
+    @Test
+    void startsNoJvmAgainThatEndedOtherwise() throws Exception {
+        Path count = folder.resolve("count");
+        Process watchdog = watch("echo >> " + count + "; exit 1");
+        await().until(() -> !watchdog.isAlive());
+        assertThat(Files.readAllLines(count)).hasSize(1);
+    }
+}

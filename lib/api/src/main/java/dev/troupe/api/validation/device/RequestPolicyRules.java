@@ -1,0 +1,128 @@
+package dev.troupe.api.validation.device;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.validation.common.Errors;
+import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.Path;
+import dev.troupe.api.validation.common.ResourceQuantities;
+import org.jspecify.annotations.Nullable;
+
+/** Validates how much of a device's capacity a request may use: one of several values, or a value in a range. */
+final class RequestPolicyRules {
+    private static final int VALUES_MAX = 10;
+
+    private RequestPolicyRules() {}
+
+    /**
+     * @param capacity the capacity with its policy
+     * @param path the policy's path
+     */
+    static void check(JsonNode capacity, Path path, Errors errors) {
+        JsonNode policy = Fields.object(capacity, "requestPolicy");
+        Quantity whole = amount(capacity, "value", Quantity.ZERO);
+        JsonNode values = Fields.list(policy, "validValues");
+        boolean range = Fields.has(policy, "validRange");
+        if (!values.isEmpty() && range) {
+            errors.forbidden(
+                    path,
+                    "exactly one policy can be specified, cannot specify \"validValues\" and \"validRange\" at the same"
+                            + " time");
+            return;
+        }
+        if (values.isEmpty() && !range) {
+            return;
+        }
+        String field = range ? "validRange" : "validValues";
+        Quantity usual = ResourceQuantities.parse(policy.path("default"));
+        if (usual == null) {
+            errors.required(path.child("default"), "required when " + field + " is defined");
+        } else if (range) {
+            range(policy.path(field), usual, whole, path.child(field), errors);
+        } else {
+            values(values, usual, whole, path.child(field), errors);
+        }
+    }
+
+    private static Quantity amount(JsonNode owner, String field, Quantity otherwise) {
+        Quantity amount = ResourceQuantities.parse(owner.path(field));
+        return amount == null ? otherwise : amount;
+    }
+
+    private static void values(JsonNode values, Quantity usual, Quantity whole, Path path, Errors errors) {
+        boolean found = false;
+        @Nullable Quantity before = null;
+        int i = 0;
+        for (JsonNode element : values) {
+            Quantity value = ResourceQuantities.parse(element);
+            Path at = path.index(i++);
+            if (value == null) {
+                continue;
+            }
+            if (before != null && before.compareTo(value) > 0) {
+                errors.invalid(at, value.toString(), "values must be sorted in ascending order");
+            }
+            if (value.compareTo(whole) > 0) {
+                errors.invalid(at, value.toString(), "option is larger than capacity value: " + whole);
+            }
+            found |= value.compareTo(usual) == 0;
+            before = value;
+        }
+        if (values.size() > VALUES_MAX) {
+            errors.tooMany(path, values.size(), VALUES_MAX);
+        }
+        if (!found) {
+            errors.invalid(path, usual.toString(), "default value is not valid according to the requestPolicy");
+        }
+    }
+
+    private static void range(JsonNode range, Quantity usual, Quantity whole, Path path, Errors errors) {
+        Quantity least = ResourceQuantities.parse(range.path("min"));
+        Path minPath = path.child("min");
+        if (least == null) {
+            errors.required(minPath, "required when validRange is defined");
+            return;
+        }
+        if (least.compareTo(whole) > 0) {
+            errors.invalid(minPath, least.toString(), "min is larger than capacity value: " + whole);
+        }
+        if (usual.compareTo(least) < 0) {
+            errors.invalid(minPath, usual.toString(), "default is less than min: " + least);
+        }
+        Quantity most = ResourceQuantities.parse(range.path("max"));
+        Path maxPath = path.child("max");
+        if (most != null) {
+            if (least.compareTo(most) > 0) {
+                errors.invalid(maxPath, least.toString(), "min is larger than max: " + most);
+            }
+            if (most.compareTo(whole) > 0) {
+                errors.invalid(maxPath, most.toString(), "max is larger than capacity value: " + whole);
+            }
+            if (usual.compareTo(most) > 0) {
+                errors.invalid(maxPath, usual.toString(), "default is more than max: " + most);
+            }
+        }
+        Quantity step = ResourceQuantities.parse(range.path("step"));
+        if (step != null && step.value() > 0) {
+            Path stepPath = path.child("step");
+            Quantity next = least.add(step);
+            if (next.compareTo(whole) > 0) {
+                errors.invalid(
+                        stepPath, step.toString(), "one step " + next + " is larger than capacity value: " + whole);
+            }
+            multiple(usual, least, step, stepPath, errors);
+            if (most != null) {
+                multiple(most, least, step, stepPath, errors);
+            }
+        }
+    }
+
+    private static void multiple(Quantity value, Quantity least, Quantity step, Path path, Errors errors) {
+        if ((value.value() - least.value()) % step.value() != 0) {
+            errors.invalid(
+                    path,
+                    value.toString(),
+                    "value is not a multiple of a given step (" + step + ") from (" + least + ")");
+        }
+    }
+}

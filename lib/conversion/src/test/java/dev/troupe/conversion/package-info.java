@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.conversion;
+
+import org.jspecify.annotations.NullMarked;

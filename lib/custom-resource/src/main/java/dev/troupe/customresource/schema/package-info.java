@@ -1,0 +1,5 @@
+/** Parses a structural schema, and checks that it is valid. */
+@NullMarked
+package dev.troupe.customresource.schema;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package dev.troupe.host.terminal;
+
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * Escapes the characters that a terminal acts on instead of showing them: control characters, and those that change the
+ * direction of text. The escapes are JSON's, so that a JSON text keeps its meaning.
+ */
+public final class TerminalText {
+    private static final Pattern UNINDENTED = Pattern.compile("\n(?=[^ \t\n])");
+
+    private TerminalText() {}
+
+    /** A text that stays in one line. */
+    public static String line(String text) {
+        return lines(text).replace("\n", "\\n").replace("\t", "\\t");
+    }
+
+    /** A text whose further lines are indented, so that none looks like the beginning of another message. */
+    public static String message(String text) {
+        return UNINDENTED.matcher(lines(text)).replaceAll("\n  ");
+    }
+
+    /** A text that keeps its line feeds and tabs. */
+    public static String lines(String text) {
+        if (isPlain(text)) {
+            return text;
+        }
+        StringBuilder shown = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (acts(c)) {
+                shown.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                shown.append(c);
+            }
+        }
+        return shown.toString();
+    }
+
+    /** Whether {@link #lines} leaves a text as it is. */
+    public static boolean isPlain(String text) {
+        return text.chars().noneMatch(TerminalText::acts);
+    }
+
+    private static boolean acts(int c) {
+        // Separators of lines and paragraphs, embeddings and overrides; then isolates.
+        return (Character.isISOControl(c) && c != '\n' && c != '\t')
+                || (c >= 0x2028 && c <= 0x202e)
+                || (c >= 0x2066 && c <= 0x2069);
+    }
+}

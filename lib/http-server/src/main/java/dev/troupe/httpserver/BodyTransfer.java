@@ -1,0 +1,80 @@
+package dev.troupe.httpserver;
+
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.Iterator;
+import java.util.concurrent.TimeUnit;
+
+/** Sends a body. It asks for each chunk when the socket has taken the one before. */
+final class BodyTransfer {
+    /** After so many, the other connections of the event loop have their turn. */
+    private static final int CHUNKS_AT_ONCE = 16;
+
+    private final ContextInternal context;
+    private final HttpServerResponse response;
+    private final Iterator<byte[]> chunks;
+    private final Turn turn;
+
+    private BodyTransfer(Context context, HttpServerResponse response, Iterator<byte[]> chunks, Turn turn) {
+        this.context = (ContextInternal) context;
+        this.response = response;
+        this.chunks = chunks;
+        this.turn = turn;
+    }
+
+    /**
+     * Ends the response with this body. Call this on the event loop of the context.
+     *
+     * @param turn is answered after the first chunks, and over when all is sent or the client has gone
+     */
+    static void start(Context context, HttpServerResponse response, Body body, Turn turn) {
+        Iterator<byte[]> chunks = body.iterator();
+        BodyTransfer transfer = new BodyTransfer(context, response, chunks, turn);
+        byte[] first = chunks.next();
+        if (chunks.hasNext()) {
+            response.putHeader(HttpHeaders.CONTENT_LENGTH, Long.toString(body.length()));
+            transfer.sendLater(first);
+        } else {
+            transfer.send(first);
+        }
+    }
+
+    /** Sends what the socket takes at once. */
+    private void send(byte[] first) {
+        byte[] chunk = first;
+        for (int sent = 1; chunks.hasNext(); sent++) {
+            Future<Void> written = response.write(uncopied(chunk));
+            if (!written.succeeded() || sent == CHUNKS_AT_ONCE) {
+                written.onComplete(done -> sendLater(chunks.next()), failure -> turn.over());
+                turn.answered();
+                return;
+            }
+            chunk = chunks.next();
+        }
+        response.end(uncopied(chunk)).onComplete(sent -> turn.over());
+        turn.answered();
+    }
+
+    /** Netty reads its sockets before a scheduled task. With other tasks, it reads nothing for up to a second. */
+    private void sendLater(byte[] chunk) {
+        Runnable task = () -> {
+            if (response.closed() || response.ended()) {
+                turn.over();
+            } else {
+                send(chunk);
+            }
+        };
+        var _ = context.nettyEventLoop().schedule(() -> context.dispatch(task), 0, TimeUnit.NANOSECONDS);
+    }
+
+    /** A buffer on the array itself, which the public API of Vert.x would copy. */
+    private static Buffer uncopied(byte[] chunk) {
+        return BufferInternal.buffer(Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(chunk)));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.httpserver;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package dev.troupe.kubeletapi.stream;
+
+import dev.troupe.httpserver.RequestContext;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.net.NetSocket;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Converts WebSocket messages with a channel number to SPDY streams and back. */
+final class ChannelTraffic extends MessageTraffic implements SpdyClient.Listener {
+    /** Precedes the number of a channel that the client closes. */
+    private static final int CLOSE = 255;
+
+    private final Channels channels;
+    private final Map<Integer, Integer> streams = new HashMap<>();
+    private final Map<Integer, Channels.Channel> byStream = new HashMap<>();
+    private final Set<Integer> awaited = new HashSet<>();
+    private @Nullable SpdyClient spdy;
+    private @Nullable ServerWebSocket client;
+    private @Nullable NetSocket backend;
+
+    ChannelTraffic(RequestContext exchange, SubProtocol protocol, Channels channels) {
+        super(exchange, protocol, protocol.endsWithStatus() ? channels.spdyProtocol() : channels.plainSpdyProtocol());
+        this.channels = channels;
+    }
+
+    @Override
+    void start(ServerWebSocket withClient, NetSocket withBackend) {
+        client = withClient;
+        backend = withBackend;
+        SpdyClient made = new SpdyClient(withBackend, this);
+        spdy = made;
+        for (Channels.Channel channel : channels.all()) {
+            int stream = made.open(channel.headers());
+            byStream.put(stream, channel);
+            if (channel.fromClient()) {
+                streams.put(channel.number(), stream);
+            }
+            if (channel.last()) {
+                awaited.add(stream);
+            }
+        }
+        // Clients expect these in the order of the channels, while the runtime wants the stream for errors first.
+        for (Channels.Channel channel : channels.all().stream()
+                .sorted(Comparator.comparingInt(Channels.Channel::number))
+                .toList()) {
+            if (channel.greeting() != null) {
+                protocol.send(withClient, channel.number(), channel.greeting());
+            }
+        }
+    }
+
+    @Override
+    void fromClient(byte[] message) {
+        SpdyClient to = Objects.requireNonNull(spdy);
+        if (message.length == 0) {
+            return;
+        }
+        int channel = protocol.channel(message);
+        if (channel == CLOSE && protocol.closesChannels()) {
+            Integer ended = message.length == 2 ? streams.remove((int) message[1]) : null;
+            if (ended != null) {
+                to.end(ended);
+            }
+            return;
+        }
+        Integer stream = streams.get(channel);
+        if (stream != null) {
+            to.send(stream, protocol.content(message));
+        }
+    }
+
+    @Override
+    void fromBackend(Buffer bytes) {
+        Objects.requireNonNull(spdy).receive(bytes);
+    }
+
+    @Override
+    public void received(int stream, byte[] data) {
+        Channels.Channel channel = byStream.get(stream);
+        if (channel != null) {
+            protocol.send(Objects.requireNonNull(client), channel.number(), data);
+        }
+    }
+
+    @Override
+    public void ended(int stream) {
+        if (awaited.remove(stream) && awaited.isEmpty()) {
+            leaving();
+        }
+    }
+
+    @Override
+    public void leaving() {
+        end(Objects.requireNonNull(client), Objects.requireNonNull(backend));
+    }
+
+    @Override
+    void stop() {
+        Objects.requireNonNull(spdy).close();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.troupe.kubeletapi.stream;
+
+import dev.troupe.authorization.Impersonation;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.UpgradablePosts;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.NetSocket;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats the client's request to the backend and forwards bytes in both directions, without interpreting them. */
+final class HandedThrough implements Tunnel.Traffic {
+    private static final Logger LOG = LoggerFactory.getLogger(HandedThrough.class);
+    private static final String REVISION = StreamTarget.Node.REVISION_HEADER.toLowerCase(Locale.ROOT);
+
+    /** Headers that are only for this server, above all credentials. */
+    private static final Set<String> NOT_PASSED =
+            Set.of("host", "authorization", "cookie", "content-length", "transfer-encoding", "expect", REVISION);
+
+    private final RequestContext exchange;
+
+    HandedThrough(RequestContext exchange) {
+        this.exchange = exchange;
+    }
+
+    @Override
+    public Tunnel.Request request() {
+        HttpServerRequest request = exchange.request();
+        List<Map.Entry<String, String>> headers = request.headers().entries().stream()
+                .filter(header -> isPassed(header.getKey()))
+                .toList();
+        return new Tunnel.Request(UpgradablePosts.method(request).name(), headers);
+    }
+
+    private static boolean isPassed(String header) {
+        return !NOT_PASSED.contains(header.toLowerCase(Locale.ROOT))
+                && !Impersonation.isHeader(header)
+                && !UpgradablePosts.isMark(header);
+    }
+
+    @Override
+    public void begin(NetSocket backend, ResponseHead answer, Buffer early) {
+        HttpServerResponse response = exchange.request().response();
+        answer.headers().forEach(header -> response.headers().add(header.getKey(), header.getValue()));
+        exchange.request().toNetSocket().onComplete(upgraded -> {
+            if (upgraded.failed()) {
+                LOG.warn("cannot take over the connection", upgraded.cause());
+                exchange.request().connection().close();
+                backend.close();
+                return;
+            }
+            NetSocket front = upgraded.result();
+            front.exceptionHandler(failure -> LOG.debug("the client of a stream disconnected", failure));
+            if (early.length() > 0) {
+                front.write(early);
+            }
+            // A pipe pauses its source while the sink is full, and ends the sink after all data of the source.
+            front.pipeTo(backend);
+            backend.pipeTo(front);
+            front.closeHandler(gone -> backend.close());
+        });
+    }
+}

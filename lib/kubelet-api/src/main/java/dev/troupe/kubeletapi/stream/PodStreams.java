@@ -1,0 +1,70 @@
+package dev.troupe.kubeletapi.stream;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.protocol.node.NodeAccess;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.util.Locale;
+
+/** Handles requests for pods' logs and streams, for clients of the API and for other nodes. */
+public final class PodStreams {
+    private final PodAccess pods;
+    private final Dialer dialer;
+
+    public PodStreams(PodAccess pods, Dialer dialer) {
+        this.pods = pods;
+        this.dialer = dialer;
+    }
+
+    /**
+     * Connects the client to the pod's runtime: SPDY is tunnelled, WebSocket is converted here. The request must be
+     * paused.
+     *
+     * @throws ApiException 400 if the client does not request an upgrade, 403 if none of its protocols is supported
+     */
+    public void stream(NodeAccess.StreamRequest wanted, RequestContext exchange) {
+        HttpServerRequest http = exchange.request();
+        if (http.version() != HttpVersion.HTTP_1_1 || !asksForUpgrade(http)) {
+            throw ApiException.badRequest("Upgrade request required");
+        }
+        Tunnel.Traffic traffic =
+                WebSockets.isAskedFor(http) ? MessageTraffic.of(wanted, exchange) : new HandedThrough(exchange);
+        pods.stream(wanted)
+                .whenComplete((target, failure) -> exchange.context().runOnContext(ignored -> {
+                    if (failure != null) {
+                        exchange.fail(failure);
+                    } else {
+                        new Tunnel(exchange, dialer, target, traffic).open();
+                    }
+                }));
+    }
+
+    private static boolean asksForUpgrade(HttpServerRequest http) {
+        String connection = http.getHeader("Connection");
+        return http.getHeader("Upgrade") != null
+                && connection != null
+                && connection.toLowerCase(Locale.ROOT).contains("upgrade");
+    }
+
+    /** Streams a container's log. */
+    public void log(NodeAccess.LogRequest wanted, RequestContext exchange) {
+        HttpServerRequest http = exchange.request();
+        SubProtocol protocol = WebSockets.isAskedFor(http) ? WebSockets.choose(http, SubProtocol.LOGS) : null;
+        if (protocol != null) {
+            http.pause();
+        }
+        pods.logs(wanted).whenComplete((publisher, failure) -> {
+            if (failure != null) {
+                exchange.fail(failure);
+            } else if (protocol != null) {
+                exchange.context()
+                        .runOnContext(ignored -> WebSockets.accept(http, protocol)
+                                .onSuccess(client ->
+                                        publisher.subscribe(new LogMessages(exchange.context(), client, protocol))));
+            } else {
+                publisher.subscribe(new LogResponse(exchange, wanted.follow()));
+            }
+        });
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.kubeletapi;
+
+import org.jspecify.annotations.NullMarked;

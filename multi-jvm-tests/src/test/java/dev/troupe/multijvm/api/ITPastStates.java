@@ -1,0 +1,111 @@
+package dev.troupe.multijvm.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterExtension;
+import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.CommandLineOfTroupe;
+import dev.troupe.multijvm.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The states of a real cluster at earlier moments: compared, restored, and continued in another cluster. */
+@ExtendWith(ClusterExtension.class)
+class ITPastStates {
+    private CommandLineOfTroupe troupe;
+    private Workspace workspace;
+    private String namespace;
+
+    @BeforeEach
+    void open(ClusterUnderTest cluster, Workspace workspace) {
+        this.troupe = new CommandLineOfTroupe(cluster.directory());
+        this.workspace = workspace;
+        this.namespace = workspace.namespace();
+    }
+
+    /** Creates or changes a ConfigMap; returns the revision. */
+    private static String write(Workspace workspace, Api api, String name, String value) {
+        Api.Answer answer = api.patch(
+                "apply-patch",
+                workspace.path("configmaps/" + name) + "?fieldManager=test&force=true",
+                "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"" + name
+                        + "\"},\"data\":{\"k\":\"" + value + "\"}}");
+        assertThat(answer.code()).as(answer.body()).isLessThan(300);
+        return answer.json().at("/metadata/resourceVersion").asText();
+    }
+
+    @Test
+    void twoMomentsAreCompared() {
+        Api api = workspace.api();
+        write(workspace, api, "gone", "1");
+        String before = write(workspace, api, "kept", "one");
+        write(workspace, api, "kept", "two");
+        write(workspace, api, "new", "1");
+        api.delete(workspace.path("configmaps/gone"));
+
+        CommandLineOfTroupe.Said said = troupe.attempt("diff", before, "-n", namespace, "--kind", "cm");
+        String maps = "configmaps/" + namespace;
+        assertThat(said.out())
+                .isEqualTo("- " + maps + "/gone\n~ " + maps + "/kept\n    data.k: one → two\n+ " + maps + "/new\n");
+        assertThat(said.err()).matches("from revision " + before + " to \\d+: 1 added, 1 removed, 1 changed\n");
+        assertThat(troupe.run("diff", before, before)).isEmpty();
+        assertThat(troupe.run("diff", before, "-n", namespace, "--kind=cm", "-o", "json"))
+                .contains("\"fields\":[{\"path\":\"data.k\",\"before\":\"one\",\"after\":\"two\"}]");
+        assertThat(troupe.run("history", "-n", namespace, "--kind", "cm"))
+                .contains(maps + "/gone: created", maps + "/gone: deleted", maps + "/new: created")
+                .doesNotContain("serviceaccounts");
+        assertThat(troupe.run("history", "-n", namespace)).contains("namespaces/" + namespace + ": created");
+        assertThat(troupe.attempt("diff", "2001-01-01").err())
+                .startsWith("troupe: history begins at revision 1, which was written at 20");
+    }
+
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES) // it starts a cluster several times
+    void anEarlierStateContinuesInAnotherCluster() throws IOException {
+        String past = write(workspace, workspace.api(), "tried", "then");
+        write(workspace, workspace.api(), "tried", "now");
+        Path parent = ClusterUnderTest.newDirectory();
+        Path root = parent.resolve("fork");
+        LocalCluster copy = new LocalCluster(ClusterDirectory.of(root), System.err::println);
+        CommandLineOfTroupe fork = new CommandLineOfTroupe(root);
+        try {
+            assertThat(troupe.attempt("fork", root.toString(), "--at", "999999999")
+                            .err())
+                    .contains("there is no revision 999999999 yet");
+            assertThat(root).doesNotExist();
+            assertThat(troupe.run("fork", root.toString(), "--at", past)).contains("export KUBECONFIG=" + root);
+
+            Api api = Api.of(ClusterDirectory.of(root).kubeconfig());
+            assertThat(value(api)).isEqualTo("then");
+            String later = write(workspace, api, "tried", "in the fork");
+            write(workspace, api, "tried", "a mistake");
+            assertThat(value(workspace.api())).isEqualTo("now");
+
+            assertThat(fork.attempt("restore", "--at", later).err()).contains("node-1 runs; stop the cluster first");
+            copy.down();
+            assertThat(fork.run("restore", "--at", later))
+                    .contains("up to revision " + later + "; the cluster continues from revision 2000000000000")
+                    .contains("the journal before this is in " + root);
+            copy.up(LocalCluster.Spec.of(copy.state().orElseThrow()));
+            assertThat(value(api)).isEqualTo("in the fork");
+            assertThat(fork.attempt("replay", "--verify").exitCode()).isZero();
+        } finally {
+            copy.down();
+            copy.purge();
+            Files.deleteIfExists(parent);
+        }
+    }
+
+    private String value(Api api) {
+        return api.get(workspace.path("configmaps/tried")).json().at("/data/k").asText();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.troupe.multijvm.failure;
+
+import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.CommandLineOfTroupe;
+import dev.troupe.multijvm.HttpLoad;
+import dev.troupe.multijvm.Kubectl;
+import dev.troupe.multijvm.OwnCluster;
+import dev.troupe.multijvm.SeveralNodes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * An upgrade of a running cluster: one node after the other is stopped, and started with the build under test. Clients write,
+ * watch and use a Service meanwhile.
+ */
+@OwnCluster
+@Tag("long")
+@Isolated("a node that starves is removed from its cluster, as if it had failed")
+class ITUpgrade {
+    /** Less than the patience of client libraries. The load on the Service takes much of the processor. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String PODS =
+            "{range .items[*]}{.metadata.uid} {.status.containerStatuses[0].restartCount}{\"\\n\"}{end}";
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void replacesOneNodeAfterTheOther() throws Exception {
+        Path directory = ClusterUnderTest.newDirectory();
+        CommandLineOfTroupe before = new CommandLineOfTroupe(BuildBefore.home(), directory);
+        System.out.println("upgrade from " + before.home());
+        before.run("up", "--isolated", "--nodes", "3");
+        try (ClusterUnderTest cluster =
+                ClusterUnderTest.on(directory, 3, "embedded").started()) {
+            Kubectl kubectl = Kubectl.of(cluster.kubeconfig());
+            String url = HttpLoad.deployPages(kubectl, cluster.address("node-2"));
+            String pods = kubectl.run("get", "pods", "-o", "jsonpath=" + PODS);
+            Api api = Api.of(cluster.kubeconfig(), TIMEOUT);
+            RollingRestart upgrade = RollingRestart.of(cluster, api);
+            try (HttpLoad load = HttpLoad.start(url)) {
+                upgrade.run("upgrade", 1);
+                load.endWithoutFailure("upgrade");
+            }
+            assertThat(upgrade.nodes()).allMatch(node -> cluster.node(node).runsInstalledProgram());
+            assertThat(kubectl.run("get", "pods", "-o", "jsonpath=" + PODS)).isEqualTo(pods);
+
+            cluster.node("node-2").stop();
+            before.run("node", "start", "node-2");
+            awaitTrue("the former build serves again", () -> SeveralNodes.isReady(api, "node-2"));
+            assertThat(new CommandLineOfTroupe(directory)
+                            .attempt("upgrade", "finish")
+                            .err())
+                    .contains("the upgrade is not complete: these nodes do not run the installed version: node-2");
+            kubectl.run("scale", "deployment/pages", "--replicas=6");
+            kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
+        }
+        BuildBefore.keep();
+    }
+}

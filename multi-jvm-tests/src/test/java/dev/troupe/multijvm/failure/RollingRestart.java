@@ -1,0 +1,78 @@
+package dev.troupe.multijvm.failure;
+
+import static dev.troupe.multijvm.SeveralNodes.PATIENCE;
+import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
+import static dev.troupe.multijvm.SeveralNodes.awaitValue;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.cli.chaos.client.ConfigMaps;
+import dev.troupe.consistency.client.WatchClient;
+import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.SeveralNodes;
+import dev.troupe.multijvm.Writers;
+import java.util.List;
+import java.util.Map;
+
+/** Restarts the nodes of a cluster one by one during writes, and checks that no write and no event is lost. */
+record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes) {
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+
+    /** @param api for the writes; not more patient than a usual client */
+    static RollingRestart of(ClusterUnderTest cluster, Api api) {
+        return new RollingRestart(cluster, api, List.of("node-1", "node-2", "node-3"));
+    }
+
+    /** @param prefix of the names of the objects that are written */
+    void run(String prefix, int rolls) throws Exception {
+        long from = awaitValue("the API answers", () -> api.get(CONFIG_MAPS))
+                .json()
+                .at("/metadata/resourceVersion")
+                .asLong();
+        Writers writers = Writers.start(api, CONFIG_MAPS, prefix);
+        WatchClient follower = WatchClient.start(prefix, cluster.connect(), new ConfigMaps("default"), from);
+        try (follower;
+                writers) {
+            for (int roll = 0; roll < rolls; roll++) {
+                restart(writers);
+                report(prefix, writers);
+            }
+            writers.close();
+            Api.Answer last = api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"last-" + prefix + "\"}}");
+            assertThat(follower.await(
+                            last.json().at("/metadata/resourceVersion").asLong(), PATIENCE.toMillis()))
+                    .isTrue();
+        }
+        report(prefix, writers);
+        System.out.println(prefix + ": watches resumed " + follower.timesResumed());
+        assertThat(writers.refused()).isEmpty();
+        assertThat(writers.unanswered()).isEmpty();
+        Map<String, Long> stored = writers.stored();
+        assertThat(stored).containsAllEntriesOf(writers.acknowledged());
+        assertThat(follower.complaints()).isEmpty();
+        assertThat(follower.seen().stream()
+                        .filter(event -> event.name().startsWith(prefix))
+                        .map(event -> event.type() + " " + event.name() + " " + event.revision()))
+                .containsExactlyElementsOf(stored.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(entry -> "ADDED " + entry.getKey() + " " + entry.getValue())
+                        .toList());
+    }
+
+    private static void report(String prefix, Writers writers) {
+        System.out.println(prefix + ": " + writers.acknowledged().size() + " writes, put off " + writers.putOff()
+                + ", refused " + writers.refused() + ", unanswered " + writers.unanswered() + ", slowest "
+                + writers.slowestMillis() + " ms");
+    }
+
+    private void restart(Writers writers) {
+        for (String node : nodes) {
+            int written = writers.acknowledged().size();
+            cluster.node(node).stop();
+            awaitTrue("writes go on", () -> writers.acknowledged().size() > written + 100);
+            cluster.node(node).start();
+            awaitTrue(node + " is Ready", () -> SeveralNodes.isReady(api, node));
+            report(node, writers);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.troupe.multijvm.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterExtension;
+import dev.troupe.multijvm.Workspace;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Monitoring uses these names for the parts of a node: none may disappear. */
+@ExtendWith(ClusterExtension.class)
+class ITHealthNames {
+    private static final List<String> NAMES = List.of(
+            "ping",
+            "database",
+            "container-runtime",
+            "node-agent",
+            "node-lease",
+            "change-feed",
+            "entities",
+            "scheduler",
+            "taint-eviction",
+            "garbage-collector",
+            "resource-quota",
+            "event-expiry",
+            "controller-activator",
+            "endpoints-controller",
+            "ingress-status-controller",
+            "service-ip-repair-controller",
+            "load-balancer-controller");
+
+    /** Names of the first release, which monitoring may still use. */
+    private static final List<String> FORMER =
+            List.of("controller-waker", "endpoints-keeper", "ingress-keeper", "claim-keeper", "balancer-keeper");
+
+    @Test
+    void everyPartIsCheckedUnderItsName(Workspace workspace) {
+        Api api = workspace.api();
+        assertThat(api.get("/readyz?verbose").body())
+                .contains(NAMES.stream().map(name -> "[+]" + name + " ok").toList());
+        for (String name : NAMES) {
+            assertThat(api.get("/readyz/" + name).code()).as(name).isEqualTo(200);
+        }
+        for (String name : FORMER) {
+            assertThat(api.get("/readyz/" + name).body()).as(name).isEqualTo("ok");
+            assertThat(api.get("/readyz?verbose&exclude=" + name).body())
+                    .contains(" excluded: ok\n")
+                    .doesNotContain("warn:");
+        }
+    }
+}

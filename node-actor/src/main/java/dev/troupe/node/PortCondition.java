@@ -1,0 +1,82 @@
+package dev.troupe.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.Timestamps;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.service.adapter.TakenPorts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Reports, as a condition of the Node, which ports this node's parts wait for and who uses them. */
+public final class PortCondition {
+    private static final String TYPE = NodeKeys.PORTS_TAKEN;
+
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
+
+    private PortCondition() {}
+
+    /**
+     * Keeps it up to date; a node that never had to wait has no such condition.
+     *
+     * @param taken the message of the condition; empty while no port is in use by another program
+     */
+    public static void keep(
+            ActorSystem<?> system,
+            String node,
+            Supplier<String> taken,
+            ObjectClient objects,
+            ChangeFeed feed,
+            InstantSource clock) {
+        ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, node);
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        LOOK_INTERVAL,
+                        LOOK_INTERVAL,
+                        () -> feed.find(key)
+                                .map(StoredObject::tree)
+                                .flatMap(tree -> patch(tree, taken.get(), clock.instant()))
+                                .ifPresent(patch -> objects.write(new WriteRequest.Patch(
+                                        key,
+                                        "status",
+                                        WriteRequest.PatchType.STRATEGIC,
+                                        Json.write(patch),
+                                        WriteOptions.internal("node-agent", clock.instant())))),
+                        system.executionContext());
+    }
+
+    /** @param told the result of {@link TakenPorts#told} */
+    static Optional<ObjectNode> patch(JsonNode node, String told, Instant now) {
+        boolean waits = !told.isEmpty();
+        String status = waits ? "True" : "False";
+        String message = waits ? told : "every part of the node has its port";
+        JsonNode before = Conditions.find(node, TYPE);
+        boolean turned = !Json.text(before, "status").equals(status);
+        boolean same = !turned && Json.text(before, "message").equals(message);
+        if (same || (before.isMissingNode() && !waits)) {
+            return Optional.empty();
+        }
+        ObjectNode patch = Json.object();
+        ObjectNode condition = Conditions.set(patch.putObject("status"), TYPE, waits, now)
+                .put("reason", waits ? "PortsTaken" : "PortsFree")
+                .put("message", message)
+                .put("lastHeartbeatTime", Timestamps.format(now));
+        if (!turned) {
+            condition.remove("lastTransitionTime"); // the patch keeps that of the present condition
+        }
+        return Optional.of(patch);
+    }
+}

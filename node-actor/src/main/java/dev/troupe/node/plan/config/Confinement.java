@@ -1,0 +1,31 @@
+package dev.troupe.node.plan.config;
+
+import com.typesafe.config.Config;
+
+/**
+ * The default confinement of pods.
+ *
+ * @param seccomp whether their containers get the runtime's seccomp profile
+ * @param appArmor whether their containers get the default AppArmor profile, where the machine has AppArmor
+ * @param podPidsLimit the maximum of processes and threads in a pod; 0 or less for no limit
+ */
+public record Confinement(boolean seccomp, boolean appArmor, long podPidsLimit) {
+    /** The AppArmor profile that containers get. */
+    public static final String APPARMOR_PROFILE = "troupe-default";
+
+    /** No confinement. */
+    public static final Confinement NONE = new Confinement(false, false, -1);
+
+    /** The same on a machine whose kernel may not have the AppArmor profile. */
+    public Confinement where(boolean profileIsLoaded) {
+        return new Confinement(seccomp, appArmor && profileIsLoaded, podPidsLimit);
+    }
+
+    /** @param node the object {@code troupe.node} */
+    public static Confinement of(Config node) {
+        return new Confinement(
+                node.getBoolean("seccomp-default"),
+                node.getBoolean("apparmor-default"),
+                node.getLong("pod-pids-limit"));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.troupe.node.plan.image;
+
+import dev.troupe.node.image.ImageName;
+import dev.troupe.node.port.ContainerSummary;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Which images must be kept: those of containers, running or not, and those that pods of this node name. */
+public final class ImagesInUse {
+    private ImagesInUse() {}
+
+    /**
+     * @param wanted as pods name them
+     * @return ids, full names and digests
+     */
+    public static Set<String> of(Collection<ContainerSummary> containers, Collection<String> wanted) {
+        Set<String> used = new HashSet<>();
+        for (ContainerSummary container : containers) {
+            used.add(container.imageRef());
+            used.add(container.image());
+        }
+        for (String image : wanted) {
+            if (ImageNames.fault(image) == null) {
+                used.add(withoutTagBeforeDigest(ImageName.full(image)));
+            }
+        }
+        return used;
+    }
+
+    /** A digest identifies the image, and the runtime reports it without a tag. */
+    private static String withoutTagBeforeDigest(String name) {
+        int at = name.indexOf('@');
+        if (at < 0) {
+            return name;
+        }
+        int colon = name.substring(0, at).lastIndexOf(':');
+        return colon > name.lastIndexOf('/', at) ? name.substring(0, colon) + name.substring(at) : name;
+    }
+}

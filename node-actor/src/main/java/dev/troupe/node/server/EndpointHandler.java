@@ -1,0 +1,123 @@
+package dev.troupe.node.server;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.httpserver.EventLoop;
+import dev.troupe.httpserver.PathParts;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.UpgradablePosts;
+import dev.troupe.kubeletapi.NodeUris;
+import dev.troupe.kubeletapi.stream.PodStreams;
+import dev.troupe.kubeletapi.stream.StreamTarget;
+import dev.troupe.protocol.feed.ChangeFeed;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles every request at a node's endpoint: authenticates and authorizes the caller, and waits until this node knows
+ * the pod.
+ */
+final class EndpointHandler {
+    /** How long a request waits for changes that its sender has seen; afterwards it continues with the known state. */
+    private static final int NEWS_MILLIS = 3_000;
+
+    private final KubeletAuth auth;
+    private final PodStreams pods;
+    private final KubeletPages pages;
+    private final ImageUpload images;
+    private final ChangeFeed feed;
+    private final InstantSource clock;
+
+    EndpointHandler(
+            KubeletAuth auth,
+            PodStreams pods,
+            KubeletPages pages,
+            ImageUpload images,
+            ChangeFeed feed,
+            InstantSource clock) {
+        this.auth = auth;
+        this.pods = pods;
+        this.pages = pages;
+        this.images = images;
+        this.feed = feed;
+        this.clock = clock;
+    }
+
+    /** Answers a request; must be called on the event loop of its connection. */
+    void handle(HttpServerRequest request) {
+        RequestContext exchange = new RequestContext(request, Vertx.currentContext(), Query.parse(request.query()));
+        request.pause();
+        safely(exchange, () -> {
+            String path = request.path() == null ? "" : request.path();
+            // Rights and routes are chosen by the same decoded segments.
+            List<String> parts = PathParts.split(path);
+            auth.check(request, parts.isEmpty() ? "" : parts.getFirst())
+                    .whenComplete((_, refusal) -> EventLoop.run(exchange.context(), () -> {
+                        if (refusal != null) {
+                            exchange.fail(refusal);
+                        } else if (!request.response().closed()) {
+                            safely(exchange, () -> route(exchange, path, parts));
+                        }
+                    }));
+        });
+    }
+
+    private static void safely(RequestContext exchange, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            exchange.fail(e);
+        }
+    }
+
+    private void route(RequestContext exchange, String path, List<String> parts) {
+        HttpServerRequest request = exchange.request();
+        HttpMethod method = UpgradablePosts.method(request);
+        if (ImageUpload.isAskedFor(method, path)) {
+            images.handle(exchange);
+            return;
+        }
+        if ((method == HttpMethod.GET || method == HttpMethod.HEAD) && pages.serve(parts, exchange)) {
+            return;
+        }
+        NodeUris.Asked asked = NodeUris.read(path, exchange.query(), clock.instant());
+        long revision = revision(request.getHeader(StreamTarget.Node.REVISION_HEADER));
+        if (revision <= feed.head()) {
+            serve(asked, exchange);
+        } else {
+            serveOnceKnown(revision, asked, exchange);
+        }
+    }
+
+    private static long revision(@Nullable String header) {
+        try {
+            return header == null ? 0 : Long.parseLong(header);
+        } catch (NumberFormatException e) {
+            throw ApiException.badRequest(StreamTarget.Node.REVISION_HEADER + " is not a revision: " + header);
+        }
+    }
+
+    private void serveOnceKnown(long revision, NodeUris.Asked asked, RequestContext exchange) {
+        feed.await(revision)
+                .toCompletableFuture()
+                .thenApply(reached -> true)
+                .exceptionally(unavailable -> false)
+                .completeOnTimeout(false, NEWS_MILLIS, TimeUnit.MILLISECONDS)
+                .thenRun(() -> EventLoop.run(exchange.context(), () -> safely(exchange, () -> serve(asked, exchange))));
+    }
+
+    private void serve(NodeUris.Asked asked, RequestContext exchange) {
+        switch (asked) {
+            case NodeUris.Asked.Stream stream -> pods.stream(stream.request(), exchange);
+            case NodeUris.Asked.Log log -> {
+                exchange.request().resume();
+                pods.log(log.request(), exchange);
+            }
+        }
+    }
+}

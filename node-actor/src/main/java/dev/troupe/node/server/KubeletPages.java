@@ -1,0 +1,76 @@
+package dev.troupe.node.server;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.HealthMetrics;
+import dev.troupe.httpserver.MetricsAnswer;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.kubeletapi.UsageSummary;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.NodeAccess;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The paths of a kubelet that only read: health, settings, pods, usage, metrics and the node's log files. */
+final class KubeletPages {
+    private static final int OK = 200;
+
+    private final NodeTrust link;
+    private final NodeAccess local;
+    private final KubeletPods pods;
+    private final InstantSource clock;
+
+    KubeletPages(NodeTrust link, NodeAccess local, ChangeFeed feed, InstantSource clock) {
+        this.link = link;
+        this.local = local;
+        this.pods = new KubeletPods(link.name(), feed);
+        this.clock = clock;
+    }
+
+    /** Responds if the path is one of these; returns whether it is. */
+    boolean serve(List<String> path, RequestContext exchange) {
+        if (!path.isEmpty() && path.getFirst().equals("logs")) {
+            KubeletLogFiles.serve(local, path.subList(1, path.size()), exchange);
+            return true;
+        }
+        // An encoded slash must not lead to a page whose right nobody has checked.
+        CompletionStage<Answer> answer =
+                path.stream().anyMatch(part -> part.contains("/")) ? null : answer(String.join("/", path), exchange);
+        if (answer != null) {
+            exchange.send(answer);
+        }
+        return answer != null;
+    }
+
+    private @Nullable CompletionStage<Answer> answer(String path, RequestContext exchange) {
+        return switch (path) {
+            case "healthz", "healthz/ping" -> CompletableFuture.completedFuture(Answer.text(OK, "ok"));
+            case "configz" -> local.configuration().thenApply(json -> Answer.json(OK, json));
+            case "pods" -> CompletableFuture.supplyAsync(pods::answer);
+            case "runningpods" -> local.runningPods().thenApply(json -> Answer.json(OK, json));
+            case "stats/summary" -> summary(!exchange.query().flag(UsageSummary.BRIEF));
+            case "metrics" ->
+                CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(
+                        exchange, CertificateMetrics.of(link.identity().get().certificate(), clock.instant())));
+            case "metrics/cadvisor" -> CompletableFuture.supplyAsync(() -> MetricsAnswer.ofContainers(exchange));
+            case "metrics/probes" -> CompletableFuture.supplyAsync(() -> MetricsAnswer.ofProbes(exchange));
+            case "metrics/slis" ->
+                CompletableFuture.supplyAsync(() -> MetricsAnswer.of(exchange, HealthMetrics.ping()));
+            case "metrics/resource" -> local.usage().thenApply(usage -> Answer.text(OK, ResourceMetricsText.of(usage)));
+            default -> null;
+        };
+    }
+
+    private CompletionStage<Answer> summary(boolean whole) {
+        return local.usage()
+                .thenCompose(usage -> local.stats(whole).thenApply(stats -> {
+                    ObjectNode summary = UsageSummary.of(usage);
+                    stats.ifPresent(more -> SummaryDetails.add(summary, more, whole));
+                    return Answer.json(OK, summary);
+                }));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.troupe.node.server;
+
+import dev.troupe.authentication.Authenticator;
+import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.authentication.RevokedCertificates;
+import dev.troupe.authentication.Tls;
+import dev.troupe.authentication.Tokens;
+import dev.troupe.httpproxy.EventLoops;
+import dev.troupe.httpproxy.TcpKeepAlive;
+import dev.troupe.httpserver.UpgradablePosts;
+import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.kubeletapi.stream.Dialer;
+import dev.troupe.kubeletapi.stream.PodAccess;
+import dev.troupe.kubeletapi.stream.PodStreams;
+import dev.troupe.kubeletapi.stream.WebSockets;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.ImageStore;
+import dev.troupe.protocol.node.NodeAccess;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
+import io.vertx.core.net.TrustOptions;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves a kubelet's API for this node: its pods' logs and streams, {@link KubeletPages}, and the upload of images.
+ * {@link KubeletAuth} decides who may use it.
+ */
+public final class KubeletServer {
+    /** The path for image archives; other paths are a kubelet's. */
+    public static final String IMAGES_PATH = "/troupe/images";
+
+    private static final Logger LOG = LoggerFactory.getLogger(KubeletServer.class);
+    /** A command that fits into a request to the API must fit here with any encoding. */
+    private static final int MAX_HEAD_BYTES = 512 * 1024;
+
+    private final Vertx vertx;
+    private final int port;
+
+    private KubeletServer(Vertx vertx, int port) {
+        this.vertx = vertx;
+        this.port = port;
+    }
+
+    /**
+     * Starts to listen; the stage fails if the address is not available.
+     *
+     * @param host the node's address
+     * @param local the node's pods
+     * @param images the node's images
+     * @param reviews for callers other than control nodes and administrators
+     * @param feed to wait for changes that an API server has already seen, and for revoked certificates
+     */
+    public static CompletionStage<KubeletServer> start(
+            String host,
+            NodeTrust link,
+            NodeAccess local,
+            ImageStore images,
+            KubeletReviews reviews,
+            ChangeFeed feed,
+            InstantSource clock) {
+        Vertx vertx = EventLoops.start(1);
+        ClientCertificates certificates = new ClientCertificates(link.authority(), clock);
+        EndpointHandler handler = new EndpointHandler(
+                new KubeletAuth(
+                        new Authenticator(certificates, new RevokedCertificates(feed), Tokens.of(Map.of()), clock),
+                        reviews),
+                new PodStreams(PodAccess.local(local), Dialer.plain(vertx)),
+                new KubeletPages(link, local, feed, clock),
+                new ImageUpload(vertx, images),
+                feed,
+                clock);
+        HttpServer server = vertx.createHttpServer(options(host, link, certificates))
+                .connectionHandler(connection -> {
+                    UpgradablePosts.install(connection);
+                    TcpKeepAlive.notice(connection);
+                })
+                .requestHandler(handler::handle)
+                .exceptionHandler(failure -> LOG.debug("connection failed", failure));
+        return server.listen()
+                .map(listening -> {
+                    LOG.info("pods of {} on https://{}:{}", link.name(), host, listening.actualPort());
+                    return new KubeletServer(vertx, listening.actualPort());
+                })
+                .onFailure(failure -> vertx.close())
+                .toCompletionStage();
+    }
+
+    private static HttpServerOptions options(String host, NodeTrust link, ClientCertificates certificates) {
+        HttpServerOptions options = new HttpServerOptions();
+        Tls.show(options, link.identity(), link.settings().nativeTls());
+        if (options.getSslEngineOptions() instanceof OpenSSLEngineOptions engine) {
+            // A resumed session contains the client's previous certificate, not its current one.
+            engine.setSessionCacheEnabled(false);
+        }
+        return WebSockets.allow(options)
+                .setHost(host)
+                .setPort(link.settings().port())
+                .setUseAlpn(false)
+                .setTrustOptions(TrustOptions.wrap(certificates.handshake()))
+                .setClientAuth(ClientAuth.REQUEST)
+                .setTcpNoDelay(true)
+                .setMaxInitialLineLength(MAX_HEAD_BYTES)
+                .setMaxHeaderSize(MAX_HEAD_BYTES);
+    }
+
+    /** The port on which it listens. */
+    public int port() {
+        return port;
+    }
+
+    /** Closes every connection. */
+    public CompletionStage<Void> stop() {
+        return vertx.close().toCompletionStage();
+    }
+}

@@ -1,5 +1,0 @@
-/** File operations that several modules use. */
-@NullMarked
-package dev.troupe.protocol.file;
-
-import org.jspecify.annotations.NullMarked;

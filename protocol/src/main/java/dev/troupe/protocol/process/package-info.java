@@ -1,5 +1,0 @@
-/** Host processes that nodes and the command line start and stop. */
-@NullMarked
-package dev.troupe.protocol.process;
-
-import org.jspecify.annotations.NullMarked;

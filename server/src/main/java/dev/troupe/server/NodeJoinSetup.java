@@ -1,0 +1,76 @@
+package dev.troupe.server;
+
+import com.typesafe.config.Config;
+import dev.troupe.api.IpAddress;
+import dev.troupe.cluster.join.InitialBootstrapTokens;
+import dev.troupe.cluster.join.JoiningSettings;
+import dev.troupe.cluster.join.NodeJoinHandler;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
+import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.join.NodeJoinService;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.server.settings.ServiceNetworkConfig;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The parts of this node that handle the joining of machines, and the settings from its own joining. */
+record NodeJoinSetup(
+        NodeConfig node, JoiningSettings settings, PersistenceSettings database, ServiceNetworkConfig ranges) {
+    static NodeJoinSetup of(Config config, NodeConfig node) {
+        return new NodeJoinSetup(
+                node,
+                JoiningSettings.from(config),
+                PersistenceSettings.from(config),
+                ServiceNetworkConfig.from(config));
+    }
+
+    /** Opens the API's certificates, valid for this node and for the common names of all control nodes. */
+    Pki openPki(Instant now) {
+        List<String> addresses = new ArrayList<>(List.of(node.address(), ranges.apiAddress()));
+        List<String> names = new ArrayList<>(List.of(node.name()));
+        for (String shared : settings.certificateNames()) {
+            (IpAddress.read(shared).isPresent() ? addresses : names).add(shared);
+        }
+        try {
+            return Pki.open(node.pki(), addresses, names, now);
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot open the certificates in " + node.pki(), e);
+        }
+    }
+
+    /** Creates the tokens that existed before the cluster. Blocks. */
+    void keepFirstTokens(ObjectClient objects, InstantSource clock) throws IOException {
+        if (settings.firstTokens().isPresent()) {
+            InitialBootstrapTokens.keep(settings.firstTokens().get(), objects, clock);
+        }
+    }
+
+    NodeJoinService admission(
+            Pki pki, ObjectClient objects, ChangeFeed feed, EventRecorder events, InstantSource clock) {
+        return new NodeJoinHandler(
+                settings,
+                new NodeJoinHandler.Parts(
+                        node.name(),
+                        node.address(),
+                        node.podSubnet(),
+                        new NodeCredentials.Control(
+                                pki.authority().self().keyPem(),
+                                database.database(),
+                                database.user(),
+                                database.password()),
+                        pki.authority(),
+                        NodeIdentity.alternativeNames(pki.server().certificate()),
+                        objects,
+                        feed,
+                        events,
+                        clock));
+    }
+}

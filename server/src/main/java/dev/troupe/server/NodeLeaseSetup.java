@@ -1,0 +1,92 @@
+package dev.troupe.server;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.StopAfter;
+import dev.troupe.cluster.lease.LeaseSettings;
+import dev.troupe.cluster.lease.LocalLeaseService;
+import dev.troupe.cluster.lease.NodeLeaseRenewals;
+import dev.troupe.cluster.lease.NodeLeaseRenewer;
+import dev.troupe.cluster.lease.NodeLeaseVoter;
+import dev.troupe.cluster.lease.RestartGraces;
+import dev.troupe.cluster.lease.WorkerHeartbeats;
+import dev.troupe.cluster.membership.Watchdog;
+import dev.troupe.cluster.nodelifecycle.NodeLifecycleController;
+import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.node.LocalNodeLease;
+import dev.troupe.protocol.node.NodeLeaseService;
+import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.time.BackOff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.typed.Cluster;
+
+/** The leases of all nodes, as each control node manages them, and the handling of nodes that have lost theirs. */
+final class NodeLeaseSetup {
+    private NodeLeaseSetup() {}
+
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+    private static final long POLL_NANOS = 2_000_000;
+
+    /** Returns when this node has its lease, without which it answers nothing; the result renews workers' leases. */
+    static NodeLeaseService start(
+            ActorSystem<?> system, Config config, String node, LocalNodeLease lease, Controller.Context context) {
+        LeaseSettings settings = LeaseSettings.from(config);
+        Watchdog watchdog = Watchdog.of(config);
+        WorkerHeartbeats workers = new WorkerHeartbeats(System::nanoTime);
+        NodeLeaseRenewals renewals = new NodeLeaseRenewals(context.clock());
+        // On threads of their own: behind all the requests of a busy node, renewals would come too late.
+        Props own = DispatcherSelector.fromConfig("troupe.lease.dispatcher");
+        spawn(system, "lease-registry", NodeLeaseVoter.create(settings, workers, renewals), own);
+        ActorRef<NodeLeaseRenewer.Command> renewer = spawn(
+                system,
+                "node-lease-renewer",
+                NodeLeaseRenewer.create(node, lease, settings, left -> watchdog.renewed(lease)),
+                own);
+        spawn(
+                system,
+                "node-lifecycle",
+                NodeLifecycleController.create(context, settings, lease, workers),
+                Props.empty());
+        ElasticDeadline deadline = ElasticDeadline.after(START_TIMEOUT);
+        while (!lease.valid()) {
+            if (deadline.hasPassed()) {
+                throw new IllegalStateException("less than half of the control nodes renew this node's lease");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        RestartGraces graces = new RestartGraces(Cluster.get(system), context, settings);
+        CoordinatedShutdown.get(system)
+                .addTask(
+                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                        "restart-grace",
+                        () -> graces.beforeStop(node).thenApply(granted -> Done.getInstance()));
+        return new LocalLeaseService(system, renewer, renewals, graces);
+    }
+
+    /** Adds the role by which other members know that this one honours a restart grace. */
+    static Config withRole(Config config) {
+        List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
+        roles.add(RestartGraces.ROLE);
+        return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
+    }
+
+    static StopAfter defaultStopAfter(ActorSystem<?> system) {
+        return ExclusivePods.parseDefault(system.settings().config().getString(ExclusivePods.DEFAULT_SETTING));
+    }
+
+    private static <T> ActorRef<T> spawn(ActorSystem<?> system, String name, Behavior<T> behavior, Props props) {
+        return system.systemActorOf(Behaviors.supervise(behavior).onFailure(BackOff.USUAL.restart()), name, props);
+    }
+}

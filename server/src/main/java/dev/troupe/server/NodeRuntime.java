@@ -1,0 +1,254 @@
+package dev.troupe.server;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.Failures;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.host.network.HostAddress;
+import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.node.AgentAccess;
+import dev.troupe.node.NodeAgent;
+import dev.troupe.node.NodeAgentSettings;
+import dev.troupe.node.NodeAgentSupervisor;
+import dev.troupe.node.PortCondition;
+import dev.troupe.node.adapter.ContainerdImages;
+import dev.troupe.node.adapter.ContainerdProcess;
+import dev.troupe.node.adapter.ContainerdSettings;
+import dev.troupe.node.adapter.CriRuntime;
+import dev.troupe.node.adapter.simulated.SimulatedRuntime;
+import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.RuntimeStatus;
+import dev.troupe.node.server.KubeletReviews;
+import dev.troupe.node.server.KubeletServer;
+import dev.troupe.node.usage.UsageMeter;
+import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.EndpointDrain;
+import dev.troupe.protocol.node.ImageStore;
+import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.node.NodeLease;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.volume.ImageMounts;
+import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.server.jvm.MailboxMetrics;
+import dev.troupe.server.network.IngressWiring;
+import dev.troupe.server.network.PodNetworking;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.service.Omissions;
+import dev.troupe.service.Reachability;
+import dev.troupe.service.adapter.MachineProbe;
+import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.storage.adapter.LinuxStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+
+/** The part of a node that runs pods: runtime, pod network, volumes, agent. */
+final class NodeRuntime {
+    /** The annotation of the Node with the program that runs its containers. */
+    private static final String OCI_RUNTIME = "annotations." + ConfigUtil.quoteString(NodeKeys.OCI_RUNTIME_ANNOTATION);
+
+    private static final String VERSION = "annotations." + ConfigUtil.quoteString(NodeKeys.VERSION_ANNOTATION);
+
+    private static final String SIZE_LIMIT = "annotations." + ConfigUtil.quoteString(SizeLimit.KEY);
+
+    private final NodeConfig node;
+    private final NodeAgentSettings settings;
+    private final ContainerRuntime runtime;
+    private final Optional<PodNetworking> network;
+    private final IngressSettings ingress;
+    private final ImageStore images;
+    private final ImageMounts imageVolumes;
+    private final UsageMeter meter;
+    private final Executor blocking = Executors.newVirtualThreadPerTaskExecutor();
+
+    private NodeRuntime(
+            NodeConfig node,
+            NodeAgentSettings settings,
+            ContainerRuntime runtime,
+            Optional<PodNetworking> network,
+            IngressSettings ingress,
+            ImageStore images,
+            ImageMounts imageVolumes,
+            Supplier<Optional<Long>> runtimePid) {
+        this.node = node;
+        this.settings = settings;
+        this.runtime = runtime;
+        this.network = network;
+        this.ingress = ingress;
+        this.images = images;
+        this.imageVolumes = imageVolumes;
+        this.meter = new UsageMeter(settings, runtime, runtimePid);
+    }
+
+    /** Creates the pod network and starts the container runtime, or adopts the running one. Blocks. */
+    static NodeRuntime start(NodeConfig node, Config config) {
+        Config agent = config.getConfig("troupe.node")
+                .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
+                .withValue(
+                        "annotations." + ConfigUtil.quoteString(ExclusivePods.NODE_ANNOTATION),
+                        ConfigValueFactory.fromAnyRef("true"))
+                .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
+        IngressSettings ingress = IngressSettings.from(config);
+        if (node.runtime().equals("simulated")) {
+            NoImages none = new NoImages(node.data());
+            SimulatedRuntime simulated = new SimulatedRuntime(IpNetwork.parse(node.podSubnet()));
+            return new NodeRuntime(
+                    node,
+                    NodeAgentSettings.of(agent),
+                    simulated,
+                    Optional.empty(),
+                    ingress,
+                    none,
+                    none,
+                    Optional::empty);
+        }
+        try {
+            ContainerdSettings containerd = ContainerdSettings.ofThisHost(
+                            node.data().resolve("containerd"))
+                    .with(config.getConfig("troupe.containerd"));
+            PodNetworking network = PodNetworking.install(node, config, containerd);
+            // Several nodes of a local cluster share this machine, and each has its own name.
+            ContainerdProcess process = HostAddress.hostName().equals(node.name())
+                    ? new ContainerdProcess(containerd)
+                    : ContainerdProcess.named(containerd, node.name());
+            process.start();
+            CriRuntime runtime =
+                    new CriRuntime(containerd.socket(), containerd.pauseImage(), network.packets(), network.policies());
+            loadPauseImage(containerd, runtime);
+            // Also activates the packet rules, with the ports of pods that kept running.
+            runtime.restoreHostPorts().toCompletableFuture().join();
+            NodeAgentSettings settings = NodeAgentSettings.of(network.enrol(agent)
+                    .withValue(OCI_RUNTIME, ConfigValueFactory.fromAnyRef(process.ociRuntime()))
+                    .withValue(
+                            SIZE_LIMIT,
+                            ConfigValueFactory.fromAnyRef(
+                                    LinuxStorage.sizeLimit().text())));
+            ContainerdImages images = new ContainerdImages(containerd);
+            return new NodeRuntime(
+                    node, settings, runtime, Optional.of(network), ingress, images, images, process::pid);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start the container runtime: " + Failures.text(e), e);
+        }
+    }
+
+    /** Only if it is missing: loading takes longer than everything else here. */
+    private static void loadPauseImage(ContainerdSettings containerd, CriRuntime runtime) throws IOException {
+        boolean there = runtime.imageStatus(containerd.pauseImage())
+                .toCompletableFuture()
+                .join()
+                .isPresent();
+        if (containerd.hasOwnPauseImage() && !there) {
+            new ContainerdImages(containerd).loadPause();
+        }
+    }
+
+    /** Starts the agent, and the overlay to other nodes. */
+    NodeAgentHandle startAgent(
+            ActorSystem<?> system,
+            ObjectClient objects,
+            ChangeFeed feed,
+            EventRecorder events,
+            NodeLease lease,
+            InstantSource clock) {
+        network.ifPresent(pods -> {
+            Omissions omissions = new Omissions(node.name(), feed, events);
+            Reachability reachability =
+                    new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
+            pods.startServices(system, settings, reachability, feed, omissions, blocking);
+            pods.startPolicies(system, feed, omissions, blocking);
+            IngressWiring.start(system, node, ingress, feed, events, pods.taken(), reachability);
+            PortCondition.keep(system, node.name(), pods.taken()::told, objects, feed, clock);
+        });
+        EndpointDrain rotation =
+                network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
+        CompletableFuture<Long> ready = new CompletableFuture<>();
+        ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(
+                NodeAgentSupervisor.create(new NodeAgent.Parts(
+                        settings,
+                        runtime,
+                        objects,
+                        feed,
+                        Volumes.start(
+                                system,
+                                node,
+                                settings.paths().state(),
+                                imageVolumes,
+                                objects,
+                                feed,
+                                events,
+                                clock,
+                                blocking),
+                        events,
+                        lease,
+                        rotation,
+                        clock,
+                        blocking,
+                        ready)),
+                "node-agent",
+                Props.empty());
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        Duration.ZERO,
+                        UsageMeter.INTERVAL,
+                        () -> blocking.execute(() -> meter.measure(feed, clock.instant())),
+                        system.executionContext());
+        MailboxMetrics.follow(system);
+        ShutdownSocket.listenUnderSystemd(node, () -> {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            agent.tell(new NodeAgentSupervisor.ShutDown(done));
+            return done;
+        });
+        return new NodeAgentHandle(system, agent, ready);
+    }
+
+    /** Why the runtime cannot run containers, empty if it can. Asks it, for some seconds at most. */
+    Optional<String> runtimeTrouble() {
+        return NodeHealthChecks.told(
+                runtime.status()
+                        .thenApply(RuntimeStatus::runtime)
+                        .thenApply(condition -> condition.ready() ? "" : condition.message()),
+                "the container runtime does not answer");
+    }
+
+    NodeAccess access(ChangeFeed feed) {
+        return new AgentAccess(settings, runtime, feed, meter);
+    }
+
+    /** Starts to serve a kubelet's API. */
+    KubeletServer startEndpoint(NodeTrust link, KubeletReviews reviews, ChangeFeed feed, InstantSource clock)
+            throws InterruptedException, TimeoutException {
+        return StartStep.await(KubeletServer.start(node.address(), link, access(feed), images, reviews, feed, clock)
+                .toCompletableFuture());
+    }
+
+    private record NoImages(Path inbox) implements ImageStore, ImageMounts {
+        @Override
+        public List<String> load(Path archive) throws IOException {
+            throw new IOException("the simulated runtime needs no images");
+        }
+
+        @Override
+        public void mount(String image, Path target) throws IOException {
+            throw new IOException("the simulated runtime has no images");
+        }
+
+        @Override
+        public void unmount(Path target) {}
+    }
+}

@@ -1,0 +1,118 @@
+package dev.troupe.server;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.cluster.membership.NodeTlsContext;
+import dev.troupe.cluster.membership.Watchdog;
+import dev.troupe.controller.CountingClient;
+import dev.troupe.kubeletapi.NodeAccessSettings;
+import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.node.remote.ControlNodeAddresses;
+import dev.troupe.node.remote.ControlPlaneClient;
+import dev.troupe.node.remote.RemoteFeed;
+import dev.troupe.node.remote.WorkerLease;
+import dev.troupe.node.server.KubeletServer;
+import dev.troupe.node.server.RemoteReviews;
+import dev.troupe.pki.Identity;
+import dev.troupe.protocol.node.LocalNodeLease;
+import dev.troupe.resource.event.ObjectEventRecorder;
+import dev.troupe.server.settings.NodeConfig;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node that only runs pods. It is not a member of the cluster, hosts no shards, serves no API and has no access to
+ * the database: all its reads and writes go through the control nodes' gateway, with its own certificate.
+ */
+public final class WorkerServer {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);
+    private static final long STOP_SECONDS = 60;
+
+    private final ActorSystem<Void> system;
+
+    private WorkerServer(ActorSystem<Void> system) {
+        this.system = system;
+    }
+
+    /** Stops all parts of the node in order; containers keep running. */
+    public void stop() throws InterruptedException, ExecutionException, TimeoutException {
+        CoordinatedShutdown.get(system)
+                .runAll(CoordinatedShutdown.unknownReason())
+                .toCompletableFuture()
+                .get(STOP_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /**
+     * Starts the node, even if no control node answers: running pods keep running, and are managed as soon as one does.
+     *
+     * @param config the whole configuration
+     * @throws Exception if a part cannot be started; the JVM should end then
+     */
+    public static WorkerServer start(Config config) throws Exception {
+        NodeConfig node = NodeFolders.close(config);
+        InstantSource clock = InstantSource.system();
+        Path identities = Path.of(config.getString("troupe.cluster.tls.directory"));
+        X509Certificate authority = Identity.readCertificate(identities.resolve("ca.crt"));
+        WorkerIdentity certificates = new WorkerIdentity(identities, authority);
+        NodeTlsContext tls = new NodeTlsContext(certificates, authority, clock);
+        ControlNodeAddresses servers = new ControlNodeAddresses(
+                config.getStringList("troupe.worker.servers"), node.data().resolve("control-nodes"));
+
+        LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
+        Watchdog watchdog = Watchdog.of(config);
+        WorkerLease renewals = WorkerLease.keep(
+                node.name(),
+                lease,
+                servers,
+                tls,
+                config.getDuration("troupe.worker.renew-interval"),
+                config.getDuration("troupe.worker.renew-timeout"),
+                left -> watchdog.renewed(lease));
+        ControlPlaneClient control = ControlPlaneClient.connect(node.name(), servers, tls);
+        RemoteFeed feed = control.feed();
+
+        NodeRuntime worker = NodeRuntime.start(node, config);
+        ActorSystem<Void> system = ActorSystem.create(
+                Behaviors.empty(),
+                "troupe",
+                config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));
+        NodeTrust link = new NodeTrust(node.name(), certificates, authority, NodeAccessSettings.from(config));
+        KubeletServer endpoint =
+                worker.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
+        stopWith(system, endpoint, renewals, control);
+        new CertificateRenewal(node.name(), certificates, authority, control).keep(system, clock);
+        ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
+        NodeAgentHandle agent = StartStep.run(
+                () -> worker.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));
+        LOG.info("{} is a worker of the control nodes {}", node.name(), config.getStringList("troupe.worker.servers"));
+        ReadyFile.writeWhenReady(node, feed, agent);
+        return new WorkerServer(system);
+    }
+
+    private static void stopWith(
+            ActorSystem<?> system, KubeletServer endpoint, WorkerLease renewals, ControlPlaneClient control) {
+        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+        shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "worker", () -> {
+            renewals.announceStop();
+            return endpoint.stop().thenApply(stopped -> Done.getInstance());
+        });
+        // In the phase between the two, the agent waits for its restart grace.
+        shutdown.addTask(
+                CoordinatedShutdown.PhaseServiceStop(),
+                "control-plane-client",
+                () -> CompletableFuture.runAsync(renewals::close)
+                        .thenRun(control::close)
+                        .thenApply(closed -> Done.getInstance()));
+    }
+}

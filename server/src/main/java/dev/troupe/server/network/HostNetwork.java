@@ -1,0 +1,57 @@
+package dev.troupe.server.network;
+
+import com.typesafe.config.Config;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.node.adapter.ContainerdSettings;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.service.adapter.LabelledAddresses;
+import dev.troupe.service.adapter.LinkAnnouncer;
+import dev.troupe.service.adapter.NftCommand;
+import dev.troupe.service.adapter.OtherFirewalls;
+import dev.troupe.service.plan.DnsFailoverScript;
+import dev.troupe.service.plan.FirewallExceptions;
+import dev.troupe.service.plan.NftablesScript;
+import dev.troupe.service.policy.plan.PolicyTable;
+import dev.troupe.vxlan.OverlaySettings;
+import dev.troupe.vxlan.adapter.LinuxOverlay;
+import dev.troupe.vxlan.adapter.LinuxPodNetwork;
+import dev.troupe.vxlan.plan.PodNetwork;
+import java.io.IOException;
+
+/** A node's settings in its host's network, which stay when it stops, so that pods keep running. */
+public final class HostNetwork {
+    /** The MTU does not matter when a network is removed. */
+    private static final int ANY_MTU = 1500;
+
+    private HostNetwork() {}
+
+    /**
+     * Removes all of it: the overlay's device, the pods' bridge, the packet rules and the addresses. Pods must be gone.
+     *
+     * @param config the whole configuration of the node
+     * @throws IOException if the host refuses; another call removes the rest
+     */
+    public static void remove(Config config) throws IOException {
+        NodeConfig node = NodeConfig.from(config);
+        if (node.runtime().equals("simulated")) {
+            return;
+        }
+        new LinuxOverlay(OverlaySettings.from(config).device()).remove();
+        PodNetwork network =
+                PodNetwork.of(node.networkName(), IpNetwork.parseV4(node.podSubnet()), ANY_MTU, node.data());
+        ContainerdSettings containerd =
+                ContainerdSettings.ofThisHost(node.data().resolve("containerd"));
+        new LinuxPodNetwork(network, containerd.cniConfig()).remove();
+        String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();
+        OtherFirewalls.close(
+                FirewallExceptions.ofPods(network.bridge(), config.getString("troupe.joining.pod-cidr"), dnsAddress));
+        new NftCommand().apply(NftablesScript.remove() + PolicyTable.remove() + DnsFailoverScript.remove());
+        LabelledAddresses.clear();
+        LinkAnnouncer.withdraw(dnsAddress);
+        String shared = config.getString("troupe.cluster.shared-address");
+        if (!shared.isEmpty()) {
+            LinkAnnouncer.withdraw(shared);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.troupe.server.network;
+
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.vxlan.plan.NetworkRanges;
+import dev.troupe.vxlan.plan.PodNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.util.Optional;
+
+/** The network between this machine and other nodes: the underlay of the pod network. */
+public final class MachineNetwork {
+    private static final int LARGEST_PREFIX = 8;
+
+    private MachineNetwork() {}
+
+    /**
+     * The address ranges of the cluster of this machine.
+     *
+     * @param pods the range of all pods, in CIDR notation
+     * @param services the range of cluster IPs, in CIDR notation
+     * @param address of this machine for other nodes; the network is left out if no device has this address
+     * @throws IllegalArgumentException if one is no range
+     */
+    public static NetworkRanges ranges(String pods, String services, String address) {
+        return new NetworkRanges(IpNetwork.parseV4(pods), IpNetwork.parseV4(services), subnet(address));
+    }
+
+    private static Optional<IpNetwork> subnet(String address) {
+        return device(address)
+                .flatMap(device -> device.getInterfaceAddresses().stream()
+                        .filter(own -> own.getAddress().getHostAddress().equals(address))
+                        .map(InterfaceAddress::getNetworkPrefixLength)
+                        .map(prefix -> around(address, prefix))
+                        .findFirst());
+    }
+
+    /** If a device has a prefix for all addresses, only a small network around its address counts. */
+    private static IpNetwork around(String address, int prefix) {
+        int bits = Math.max(prefix, LARGEST_PREFIX);
+        return new IpNetwork(IpAddress.parseV4(address).masked(bits), bits);
+    }
+
+    /**
+     * Refuses a machine whose MTU is too small for pods.
+     *
+     * @throws IllegalArgumentException with the required MTU
+     */
+    public static void requireMtu(String address) {
+        device(address).ifPresent(device -> {
+            try {
+                PodNetwork.mtuOver(device.getName(), device.getMTU());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private static Optional<NetworkInterface> device(String address) {
+        try {
+            return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read this machine's network devices", e);
+        }
+    }
+}

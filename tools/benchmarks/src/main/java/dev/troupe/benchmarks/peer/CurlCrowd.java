@@ -1,0 +1,86 @@
+package dev.troupe.benchmarks.peer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.troupe.host.process.Programs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Many clients that send the same large body at the same moment. Each is a curl process, since a JVM that has just
+ * started would need longer for the encryption than what is measured.
+ */
+public final class CurlCrowd implements AutoCloseable {
+    private final Path folder;
+    private final String url;
+
+    /** @param path for the requests */
+    public CurlCrowd(Path kubeconfig, String path, byte[] body) throws IOException {
+        JsonNode config = new ObjectMapper(new YAMLFactory()).readTree(kubeconfig.toFile());
+        JsonNode cluster = config.path("clusters").path(0).path("cluster");
+        JsonNode user = config.path("users").path(0).path("user");
+        this.folder = Files.createTempDirectory("troupe-crowd"); // for its owner only
+        this.url = cluster.path("server").asText() + path;
+        Files.write(folder.resolve("ca"), decoded(cluster, "certificate-authority-data"));
+        Files.write(folder.resolve("certificate"), decoded(user, "client-certificate-data"));
+        Files.write(folder.resolve("key"), decoded(user, "client-key-data"));
+        Files.write(folder.resolve("body"), body);
+    }
+
+    private static byte[] decoded(JsonNode from, String name) {
+        return Base64.getDecoder().decode(from.path(name).asText());
+    }
+
+    /** Sends it once from this many clients; returns the number of each status, 000 for no response. */
+    public Map<String, Integer> send(int clients) throws IOException, InterruptedException {
+        List<Process> running = new ArrayList<>();
+        for (int client = 0; client < clients; client++) {
+            running.add(Programs.local(
+                            "curl",
+                            "--silent",
+                            "--max-time",
+                            "120",
+                            "--cacert",
+                            folder.resolve("ca").toString(),
+                            "--cert",
+                            folder.resolve("certificate").toString(),
+                            "--key",
+                            folder.resolve("key").toString(),
+                            "--header",
+                            "Content-Type: application/json",
+                            "--header",
+                            "Expect:",
+                            "--data-binary",
+                            "@" + folder.resolve("body"),
+                            "--output",
+                            "/dev/null",
+                            "--write-out",
+                            "%{http_code}",
+                            url)
+                    .start());
+        }
+        Map<String, Integer> answers = new TreeMap<>();
+        for (Process process : running) {
+            String status = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            process.waitFor();
+            answers.merge(status, 1, Integer::sum);
+        }
+        return answers;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (String name : List.of("ca", "certificate", "key", "body")) {
+            Files.deleteIfExists(folder.resolve(name));
+        }
+        Files.delete(folder);
+    }
+}

@@ -1,0 +1,188 @@
+package dev.troupe.consistency;
+
+import dev.troupe.cli.chaos.client.ClusterHealth;
+import dev.troupe.cli.chaos.client.ConfigMaps;
+import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.cli.chaos.client.ObjectCreator;
+import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.consistency.client.JobClient;
+import dev.troupe.consistency.client.RegisterClient;
+import dev.troupe.consistency.client.Scaler;
+import dev.troupe.consistency.client.WatchClient;
+import dev.troupe.consistency.fault.ChaosCluster;
+import dev.troupe.consistency.fault.Fault;
+import dev.troupe.consistency.fault.FaultKind;
+import dev.troupe.consistency.fault.Faults;
+import dev.troupe.consistency.history.OperationHistory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Some faults while clients work in their own namespace; then the cluster recovers, and what the clients saw is
+ * checked. So histories stay short, and no round affects the next.
+ */
+final class ChaosRound {
+    private static final int FAULTS = 5;
+    private static final int REGISTERS = 4;
+    private static final int REGISTER_CLIENTS = 4;
+    private static final int MAKERS = 2;
+    private static final int FOLLOWERS = 3;
+    private static final int SHORTEST_FAULT_MILLIS = 500;
+    private static final int LONGEST_FAULT_MILLIS = 12_000;
+    private static final int LONGEST_BREAK_MILLIS = 2000;
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final ChaosCluster cluster;
+    private final Random random;
+    private final Consumer<String> say;
+    private final TestNamespace playground;
+    private final RecordingPods recording;
+    private final NameTrial names;
+    private final ConfigMaps objects;
+    private final OperationHistory history = new OperationHistory();
+    private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
+    private final List<Violation> violations = new ArrayList<>();
+    private long longestRecoveryMillis;
+
+    ChaosRound(ChaosCluster cluster, int number, long seed, Consumer<String> say) {
+        this.cluster = cluster;
+        this.random = new Random(seed);
+        this.say = say;
+        this.objects = new ConfigMaps("round-" + number);
+        this.playground = new TestNamespace(cluster, objects);
+        this.recording = new RecordingPods(cluster, objects.namespace());
+        this.names = new NameTrial(cluster, objects.namespace() + "-names");
+    }
+
+    OperationHistory history() {
+        return history;
+    }
+
+    /** @param end by {@link System#nanoTime}, after which no fault starts */
+    ChaosReport run(Faults deck, long end) throws InterruptedException {
+        List<String> registers = playground.make(REGISTERS);
+        recording.make();
+        long began = System.nanoTime();
+        names.make();
+        long namesNanos = System.nanoTime() - began; // not taken from the time for faults
+        long from = playground.revision();
+        List<WatchClient> followers = new ArrayList<>();
+        for (int i = 0; i < FOLLOWERS; i++) {
+            followers.add(WatchClient.start("follower-" + i, cluster.connect(i), objects, from));
+        }
+        List<AutoCloseable> clients = startClients(registers);
+        JobClient jobs = recording.startJobs();
+        clients.add(jobs);
+        WidgetTrial widgets = new WidgetTrial(cluster, objects.namespace());
+        clients.add(widgets.startClient(new Random(random.nextLong())));
+        try {
+            breakAndMend(deck, end + namesNanos);
+        } finally {
+            closeAll(clients);
+        }
+        try (widgets) {
+            if (violations.isEmpty()) {
+                violations.addAll(jobs.violations());
+                violations.addAll(playground.settle(PATIENCE));
+                violations.addAll(recording.settle(PATIENCE));
+                violations.addAll(widgets.settle(PATIENCE));
+                violations.addAll(new RoundVerdict(cluster, objects, history).of(registers, followers, PATIENCE));
+            }
+        } finally {
+            closeAll(followers);
+        }
+        playground.remove();
+        if (violations.isEmpty()) {
+            say.accept("compaction, and a restart of all nodes");
+            violations.addAll(names.restartAndCheck(PATIENCE));
+        }
+        return report(followers);
+    }
+
+    private List<AutoCloseable> startClients(List<String> registers) {
+        List<AutoCloseable> clients = new ArrayList<>();
+        for (int i = 0; i < REGISTER_CLIENTS; i++) {
+            clients.add(RegisterClient.start(
+                    "client-" + i, cluster.connect(i), objects, registers, history, new Random(random.nextLong())));
+        }
+        for (int i = 0; i < MAKERS; i++) {
+            clients.add(ObjectCreator.start(
+                    "maker-" + i, cluster.connect(i), objects, history, new Random(random.nextLong())));
+        }
+        clients.add(Scaler.start(cluster.connect(0), playground.deployment(), new Random(random.nextLong())));
+        clients.add(names.startClient(new Random(random.nextLong())));
+        return clients;
+    }
+
+    private void breakAndMend(Faults deck, long end) throws InterruptedException {
+        for (int i = 0; i < FAULTS && violations.isEmpty() && System.nanoTime() < end; i++) {
+            pass(random.nextInt(LONGEST_BREAK_MILLIS));
+            Fault fault = deck.draw();
+            int length = SHORTEST_FAULT_MILLIS + random.nextInt(LONGEST_FAULT_MILLIS - SHORTEST_FAULT_MILLIS);
+            say.accept(fault + " for " + length + " ms");
+            faults.merge(fault.kind(), 1, Integer::sum);
+            fault.begin().run();
+            pass(length);
+            long mended = System.nanoTime();
+            mend(fault);
+            long recoveryMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - mended);
+            say.accept("  works again after " + recoveryMillis + " ms");
+            longestRecoveryMillis = Math.max(longestRecoveryMillis, recoveryMillis);
+        }
+    }
+
+    private void mend(Fault fault) throws InterruptedException {
+        try {
+            fault.end().run();
+        } catch (RuntimeException failed) {
+            violations.add(new Violation("the cluster heals", "after " + fault + ": " + failed));
+            return;
+        }
+        try (ClusterHealth health = health()) {
+            health.await(PATIENCE)
+                    .ifPresent(what -> violations.add(new Violation(
+                            "the cluster heals", PATIENCE.toSeconds() + " s after " + fault + ": " + what)));
+        }
+    }
+
+    private ClusterHealth health() {
+        List<Connection> servers =
+                cluster.servers().stream().map(cluster::connectTo).toList();
+        return new ClusterHealth(servers, cluster.nodeNames(), objects, history);
+    }
+
+    private static void pass(int millis) throws InterruptedException {
+        new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
+    }
+
+    private static void closeAll(List<? extends AutoCloseable> clients) {
+        for (AutoCloseable client : clients) {
+            try {
+                client.close();
+            } catch (Exception e) {
+                throw new IllegalStateException("a client does not end", e);
+            }
+        }
+    }
+
+    private ChaosReport report(List<WatchClient> followers) {
+        return new ChaosReport(
+                faults,
+                history.certain(),
+                history.uncertain(),
+                followers.stream().mapToInt(follower -> follower.seen().size()).sum(),
+                followers.stream().mapToInt(WatchClient::timesResumed).sum(),
+                recording.ends(),
+                recording.lives().size(),
+                names.reused(),
+                longestRecoveryMillis,
+                violations);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.troupe.consistency;
+
+import dev.troupe.consistency.fault.ChaosCluster;
+import dev.troupe.consistency.fault.Faults;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** Simulates failures in a cluster, round after round, while clients work, and checks what they saw. */
+public final class ChaosRun {
+    private ChaosRun() {}
+
+    /**
+     * The settings of a run.
+     *
+     * @param nodes how many, all of them control nodes; at least three, so that a majority survives the loss of one
+     * @param duration after which no further fault begins
+     * @param seed of all random choices; the timing of threads and of the network still varies
+     */
+    public record Settings(int nodes, Duration duration, long seed) {
+        private static final int FEWEST_NODES = 3;
+
+        public Settings {
+            if (nodes < FEWEST_NODES) {
+                throw new IllegalArgumentException("chaos needs three nodes, not " + nodes);
+            }
+        }
+    }
+
+    /**
+     * Runs, on its own isolated cluster, until the time is over or a rule is violated. In the latter case it prints the
+     * directory with the nodes' logs and the history.
+     *
+     * @param say receives progress messages, a line each
+     * @throws IOException if no cluster can be created
+     */
+    public static ChaosReport run(Settings settings, Consumer<String> say) throws IOException, InterruptedException {
+        say.accept("chaos: seed " + settings.seed());
+        Random random = new Random(settings.seed());
+        try (ChaosCluster cluster = ChaosCluster.start(settings.nodes())) {
+            long end = System.nanoTime() + settings.duration().toNanos();
+            Faults faults = new Faults(cluster, random);
+            ChaosReport report = ChaosReport.NOTHING;
+            for (int number = 1; report.violations().isEmpty() && System.nanoTime() < end; number++) {
+                ChaosRound round = new ChaosRound(cluster, number, random.nextLong(), say);
+                ChaosReport more = round.run(faults, end);
+                say.accept("round " + number + ": " + more.line());
+                report = report.plus(more);
+                if (!more.violations().isEmpty()) {
+                    more.violations().forEach(violation -> say.accept("VIOLATION " + violation));
+                    say.accept("logs and history: " + Evidence.save(cluster, round.history()));
+                }
+            }
+            return report;
+        }
+    }
+}

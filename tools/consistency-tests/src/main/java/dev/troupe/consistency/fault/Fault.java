@@ -1,0 +1,94 @@
+package dev.troupe.consistency.fault;
+
+import dev.troupe.cli.chaos.ClusterDamage;
+import dev.troupe.cli.chaos.Damage;
+import dev.troupe.cli.local.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * A temporary fault in a cluster.
+ *
+ * @param kind of fault
+ * @param where the affected part, for humans
+ * @param begin starts it
+ * @param end ends it
+ */
+public record Fault(FaultKind kind, String where, Runnable begin, Runnable end) {
+    private static final String DATABASE = ClusterState.DATABASE_HOST;
+
+    /** A fault of this kind in a random place. */
+    static Fault random(FaultKind kind, ChaosCluster cluster, Random random) {
+        List<String> names = cluster.nodeNames();
+        String name = names.get(random.nextInt(names.size()));
+        return switch (kind) {
+            case POWER_CUT -> of(kind, cluster, Damage.of(Damage.Kind.POWER_CUT, name));
+            case CRASH -> of(kind, cluster, Damage.of(Damage.Kind.CRASH, name));
+            case PAUSE -> of(kind, cluster, Damage.of(Damage.Kind.PAUSE, name));
+            case CABLE -> of(kind, cluster, Damage.of(Damage.Kind.CABLE, name));
+            case ONE_WAY -> of(kind, cluster, Damage.loss(name, some(others(names, name), random)));
+            case SPLIT -> of(kind, cluster, pairs(names, random));
+            case DATABASE_UNREACHABLE -> of(kind, cluster, cutFromDatabase(some(names, random)));
+            case DATABASE_RESTART -> of(kind, cluster, Damage.of(Damage.Kind.DATABASE_STOP, DATABASE));
+            case DATABASE_CRASH -> of(kind, cluster, Damage.of(Damage.Kind.DATABASE_CRASH, DATABASE));
+            case FULL_DISK ->
+                new Fault(kind, DATABASE, cluster.disk()::fill, () -> {
+                    cluster.disk().free();
+                    // A server without space for its log ends.
+                    cluster.damage().repair(Damage.of(Damage.Kind.DATABASE_CRASH, DATABASE));
+                });
+        };
+    }
+
+    private static Fault of(FaultKind kind, ChaosCluster cluster, Damage damage) {
+        return of(kind, cluster, List.of(damage));
+    }
+
+    private static Fault of(FaultKind kind, ChaosCluster cluster, List<Damage> all) {
+        ClusterDamage damage = cluster.damage();
+        String where = all.size() == 1
+                ? all.getFirst().where()
+                : all.stream().map(Damage::where).toList().toString();
+        return new Fault(kind, where, () -> all.forEach(damage::inflict), () -> all.forEach(damage::repair));
+    }
+
+    private static List<Damage> cutFromDatabase(List<String> nodes) {
+        List<Damage> lost = new ArrayList<>();
+        nodes.forEach(node -> lost.add(Damage.loss(node, List.of(DATABASE))));
+        lost.add(Damage.loss(DATABASE, nodes));
+        return lost;
+    }
+
+    /** Directed pairs of nodes, at least one. */
+    private static List<Damage> pairs(List<String> names, Random random) {
+        List<Damage> lost = new ArrayList<>();
+        while (lost.isEmpty()) {
+            for (String receiver : names) {
+                List<String> senders = others(names, receiver).stream()
+                        .filter(sender -> random.nextBoolean())
+                        .toList();
+                if (!senders.isEmpty()) {
+                    lost.add(Damage.loss(receiver, senders));
+                }
+            }
+        }
+        return lost;
+    }
+
+    private static List<String> others(List<String> names, String name) {
+        return names.stream().filter(other -> !other.equals(name)).toList();
+    }
+
+    /** Some of them, at least one. */
+    private static List<String> some(List<String> names, Random random) {
+        List<String> some = new ArrayList<>(names);
+        some.removeIf(name -> random.nextBoolean());
+        return some.isEmpty() ? List.of(names.get(random.nextInt(names.size()))) : List.copyOf(some);
+    }
+
+    @Override
+    public String toString() {
+        return kind + " of " + where;
+    }
+}

@@ -1,0 +1,5 @@
+/** The faults for a cluster. */
+@NullMarked
+package dev.troupe.consistency.fault;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,15 @@
+package dev.troupe.workload.deployment;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.controller.ReconcileLoop;
+import dev.troupe.protocol.controller.Controller;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** The controller of Deployments: updates their pods to the current template through ReplicaSets. */
+public final class DeploymentController implements Controller {
+
+    @Override
+    public Behavior<SelfChanged> start(ResourceKey key, Context context) {
+        return ReconcileLoop.beside(key, context, new DeploymentReconciler(context));
+    }
+}

@@ -1,0 +1,211 @@
+package dev.troupe.workload.replicaset;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.select.LabelSelector;
+import dev.troupe.controller.ObjectReconciler;
+import dev.troupe.controller.ObjectWriter;
+import dev.troupe.controller.ReconcileResult;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.WriteResult;
+import dev.troupe.workload.plan.Owners;
+import dev.troupe.workload.plan.PodFactory;
+import dev.troupe.workload.plan.PodSummary;
+import dev.troupe.workload.plan.StatusPatch;
+import dev.troupe.workload.replicaset.plan.ReplicaSetFacts;
+import dev.troupe.workload.replicaset.plan.ReplicaSetPlan;
+import dev.troupe.workload.replicaset.plan.ReplicaSetStatus;
+import dev.troupe.workload.replicaset.plan.ReplicaSetStatus.Failure;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Reconciles one ReplicaSet, or one ReplicationController, with its pods. */
+final class ReplicaSetReconciler implements ObjectReconciler {
+    private final Controller.Context context;
+    private final ReplicatedKind kind;
+    private final RandomGenerator random;
+    private final ObjectWriter writer;
+    private final Map<ResourceKey, PodSummary> pods = new HashMap<>();
+
+    ReplicaSetReconciler(Controller.Context context, ReplicatedKind kind, RandomGenerator random) {
+        this.context = context;
+        this.kind = kind;
+        this.random = random;
+        this.writer = new ObjectWriter(context, kind.component());
+    }
+
+    @Override
+    public List<FeedFilter> watched(StoredObject self) {
+        String uid = self.header().uid();
+        LabelSelector selector = ReplicaSetFacts.of(self).selector();
+        return List.of(FeedFilter.of(Resources.PODS)
+                .inNamespace(self.key().namespace())
+                .matching(pod -> {
+                    String controller = Owners.controllerUid(pod.header());
+                    return controller.isEmpty() ? selector.matches(pod.header().labels()) : controller.equals(uid);
+                }));
+    }
+
+    @Override
+    public boolean changed(Change change) {
+        PodSummary pod = PodSummary.of(change.object());
+        if (change.type() == Change.Type.DELETED) {
+            pods.remove(pod.key());
+        } else {
+            pods.put(pod.key(), pod);
+        }
+        return true;
+    }
+
+    @Override
+    public CompletionStage<ReconcileResult> reconcile(StoredObject self) {
+        ReplicaSetFacts set = ReplicaSetFacts.of(self);
+        Instant now = context.clock().instant();
+        ReplicaSetPlan plan = ReplicaSetPlan.decide(set, pods.values(), () -> podsOnNode(set), now);
+        if (plan.quiet()) {
+            return writeStatus(set, plan, null);
+        }
+        List<CompletionStage<WriteResult>> writes = new ArrayList<>();
+        plan.adopt().forEach(pod -> writes.add(adopt(set, pod)));
+        plan.release().forEach(pod -> writes.add(release(set, pod)));
+        plan.delete().forEach(pod -> writes.add(delete(set, pod)));
+        return WriteResult.all(writes)
+                .thenCombine(create(set, plan.create(), 1), WriteResult::and)
+                .thenCompose(done -> done.failure() == null
+                        ? CompletableFuture.completedFuture(done.round())
+                        : writeStatus(set, plan, done.failure()).thenApply(done.round()::and));
+    }
+
+    private CompletionStage<ReconcileResult> writeStatus(
+            ReplicaSetFacts set, ReplicaSetPlan plan, @Nullable Failure failure) {
+        Instant now = context.clock().instant();
+        ReconcileResult quiet = ReconcileResult.again(ReplicaSetStatus.untilAvailable(set, plan.replicas(), now))
+                .and(ReconcileResult.again(plan.again()));
+        ObjectNode status = ReplicaSetStatus.of(set, plan.replicas(), failure, now);
+        if (kind.countsTerminating()) {
+            status.put("terminatingReplicas", plan.stopping());
+        }
+        ObjectNode patch = StatusPatch.between(set.status(), status, set.uid());
+        if (patch == null) {
+            return CompletableFuture.completedFuture(quiet);
+        }
+        return writer.status(set.key(), patch).handle((written, refused) -> {
+            if (refused == null) {
+                return quiet.and(ReconcileResult.wroteSelf(written));
+            }
+            return ObjectWriter.gone(ObjectWriter.refusal(refused)) ? quiet : quiet.and(ReconcileResult.FAILED);
+        });
+    }
+
+    private CompletionStage<WriteResult> adopt(ReplicaSetFacts set, PodSummary pod) {
+        ObjectNode reference = kind.reference(set);
+        return writer.strategic(pod.key(), Owners.adoption(reference, pod.uid()))
+                .handle(WriteResult::unlessGone);
+    }
+
+    private CompletionStage<WriteResult> release(ReplicaSetFacts set, PodSummary pod) {
+        return writer.strategic(pod.key(), Owners.release(set.uid(), pod.uid())).handle(WriteResult::unlessGone);
+    }
+
+    private CompletionStage<WriteResult> delete(ReplicaSetFacts set, PodSummary pod) {
+        return writer.delete(pod.key(), pod.uid()).handle((written, refused) -> {
+            if (refused == null) {
+                normal(set, "SuccessfulDelete", "Deleted pod: " + pod.key().name());
+                return WriteResult.wrote(written);
+            }
+            ApiException refusal = ObjectWriter.refusal(refused);
+            if (ObjectWriter.gone(refusal)) {
+                return WriteResult.NOTHING;
+            }
+            warning(set, "FailedDelete", "Error deleting: " + refusal.text());
+            return WriteResult.failed(new Failure("FailedDelete", refusal.text()));
+        });
+    }
+
+    /**
+     * Creates pods in batches of doubling size, so that a persistent error does not cause hundreds of refusals. Stops
+     * after the first batch with a failure.
+     */
+    private CompletionStage<WriteResult> create(ReplicaSetFacts set, int missing, int batch) {
+        if (missing == 0) {
+            return CompletableFuture.completedFuture(WriteResult.NOTHING);
+        }
+        int now = Math.min(missing, batch);
+        List<CompletionStage<WriteResult>> writes = new ArrayList<>(now);
+        for (int i = 0; i < now; i++) {
+            writes.add(createOne(set));
+        }
+        return WriteResult.all(writes)
+                .thenCompose(done -> done.failure() != null || done.round().failed()
+                        ? CompletableFuture.completedFuture(done)
+                        : create(set, missing - now, batch * 2).thenApply(done::and));
+    }
+
+    private CompletionStage<WriteResult> createOne(ReplicaSetFacts set) {
+        String prefix = set.name() + "-";
+        String namespace = set.key().namespace();
+        String name = PodFactory.generateName(prefix, random);
+        ObjectNode owner = kind.reference(set);
+        ObjectNode pod = PodFactory.pod(set.template(), namespace, name, prefix, owner);
+        return writer.create(new ResourceKey(Resources.PODS, namespace, name), pod)
+                .handle((written, refused) -> {
+                    if (refused == null) {
+                        normal(set, "SuccessfulCreate", "Created pod: " + name);
+                        return WriteResult.wrote(written);
+                    }
+                    ApiException refusal = ObjectWriter.refusal(refused);
+                    if (ObjectWriter.namespaceEnds(refusal)) {
+                        return WriteResult.NOTHING;
+                    }
+                    warning(set, "FailedCreate", "Error creating: " + refusal.text());
+                    return WriteResult.failed(new Failure("FailedCreate", refusal.text()));
+                });
+    }
+
+    /** Counts the pods of all ReplicaSets of the same Deployment, because a rollout spreads their pods together. */
+    private Map<String, Integer> podsOnNode(ReplicaSetFacts set) {
+        Set<String> related = new HashSet<>(Set.of(set.uid()));
+        FeedFilter all =
+                FeedFilter.of(Resources.REPLICA_SETS).inNamespace(set.key().namespace());
+        if (!set.controllerUid().isEmpty()) {
+            context.feed()
+                    .list(all.matching(
+                            other -> Owners.controllerUid(other.header()).equals(set.controllerUid())))
+                    .objects()
+                    .forEach(other -> related.add(other.header().uid()));
+        }
+        FeedFilter theirs = FeedFilter.of(Resources.PODS)
+                .inNamespace(set.key().namespace())
+                .matching(pod -> related.contains(Owners.controllerUid(pod.header())));
+        Map<String, Integer> counts = new HashMap<>();
+        for (StoredObject object : context.feed().list(theirs).objects()) {
+            PodSummary pod = PodSummary.of(object);
+            if (pod.active()) {
+                counts.merge(pod.nodeName(), 1, Integer::sum);
+            }
+        }
+        return counts;
+    }
+
+    private void normal(ReplicaSetFacts set, String reason, String message) {
+        context.events().record(set.object(), "", "Normal", reason, message, kind.component());
+    }
+
+    private void warning(ReplicaSetFacts set, String reason, String message) {
+        context.events().record(set.object(), "", "Warning", reason, message, kind.component());
+    }
+}

@@ -1,0 +1,5 @@
+/** Decisions about a ReplicaSet: which pods to create, adopt and delete, and its status. */
+@NullMarked
+package dev.troupe.workload.replicaset.plan;
+
+import org.jspecify.annotations.NullMarked;
