@@ -9,6 +9,7 @@ import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.api.validation.common.Sizes;
 import dev.troupe.api.validation.pod.AffinityRules;
+import dev.troupe.api.validation.storage.StorageRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
