@@ -13,7 +13,6 @@ import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.service.adapter.TakenPorts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -58,7 +57,7 @@ public final class PortCondition {
                         system.executionContext());
     }
 
-    /** @param told the result of {@link TakenPorts#told} */
+    /** @param told the message of the condition; empty if no port is taken */
     static Optional<ObjectNode> patch(JsonNode node, String told, Instant now) {
         boolean waits = !told.isEmpty();
         String status = waits ? "True" : "False";

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Kubectl;
-import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import static dev.troupe.customresource.Samples.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.customresource.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.customresource.CustomVersion;
-import dev.troupe.customresource.Samples;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 

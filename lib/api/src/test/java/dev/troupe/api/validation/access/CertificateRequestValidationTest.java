@@ -9,7 +9,6 @@ import dev.troupe.api.FieldError;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
-import dev.troupe.api.validation.Manifests;
 import dev.troupe.api.validation.Validation;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,6 @@ import static dev.troupe.api.validation.Manifests.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.validation.Manifests;
 import org.junit.jupiter.api.Test;
 
 /** Namespaces, Nodes, Leases, Events and ServiceCIDRs. */

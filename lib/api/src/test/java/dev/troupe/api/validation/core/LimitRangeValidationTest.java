@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.defaults.Defaults;
-import dev.troupe.api.validation.Manifests;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

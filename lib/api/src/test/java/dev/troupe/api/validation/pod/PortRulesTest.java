@@ -4,7 +4,6 @@ import static dev.troupe.api.validation.Manifests.deploymentWith;
 import static dev.troupe.api.validation.Manifests.podWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.validation.Manifests;
 import org.junit.jupiter.api.Test;
 
 class PortRulesTest {

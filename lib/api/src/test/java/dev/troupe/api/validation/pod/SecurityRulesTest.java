@@ -3,7 +3,6 @@ package dev.troupe.api.validation.pod;
 import static dev.troupe.api.validation.Manifests.podWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.validation.Manifests;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.OldAnnotations;
-import dev.troupe.api.validation.Manifests;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
