@@ -28,5 +28,9 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-core</artifactId>
+    </dependency>
   </dependencies>
 </project>
