@@ -29,7 +29,7 @@ public record EntityRules(InstantSource clock, Kinds kinds) implements InMemoryC
                 () -> UUID.randomUUID().toString());
         return switch (engine.decide(before, request, clock.instant())) {
             case Decision.Persist(var entry, var answer) -> answer;
-            case Decision.Claims claims -> throw new AssertionError("claims " + claims);
+            case Decision.Allocate allocate -> throw new AssertionError("no allocator for " + allocate);
             case Decision.Answer(var answer) -> answer;
         };
     }

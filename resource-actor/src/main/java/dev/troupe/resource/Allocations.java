@@ -14,11 +14,12 @@ final class Allocations {
 
     private Allocations() {}
 
-    /** Allocates the open values of a request, and returns all that it has. */
-    static CompletionStage<Map<String, String>> claim(Allocator allocator, WriteRequest request, Decision.Claims open) {
+    /** Allocates the missing values of a request, and returns all that it has. */
+    static CompletionStage<Map<String, String>> allocate(
+            Allocator allocator, WriteRequest request, Decision.Allocate missing) {
         return allocator
-                .claim(request.key(), open.claims(), request.options().dryRun())
-                .thenApply(open::with);
+                .allocate(request.key(), missing.requests(), request.options().dryRun())
+                .thenApply(missing::with);
     }
 
     /** The answer to a request whose values were not allocated. */

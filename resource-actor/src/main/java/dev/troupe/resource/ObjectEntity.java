@@ -294,7 +294,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
 
     private void execute(ObjectCommand.Write write, Decision decision) {
         switch (decision) {
-            case Decision.Claims claims -> claim(write, claims);
+            case Decision.Allocate claims -> claim(write, claims);
             case Decision.Answer(var answer) -> write.replyTo().tell(new ObjectCommand.Answered(answer));
             case Decision.Persist(var entry, var answer) -> {
                 if (write.request().options().dryRun()) {
@@ -344,13 +344,13 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         } else { // the client may give them to another object at once
             phase = Phase.DECISION;
             context.pipeToSelf(
-                    kind.engine().claimDesk().release(entry.object().key(), unused),
+                    kind.engine().allocator().release(entry.object().key(), unused),
                     (_, _) -> new ObjectCommand.Released(client, written));
         }
     }
 
     /** Allocates the values that the write needs. */
-    private void claim(ObjectCommand.Write write, Decision.Claims claims) {
+    private void claim(ObjectCommand.Write write, Decision.Allocate claims) {
         if (assumed) { // an existing object could lose its values
             keep(write);
             load();
@@ -358,7 +358,7 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
         }
         phase = Phase.DECISION;
         context.pipeToSelf(
-                Allocations.claim(kind.engine().claimDesk(), write.request(), claims),
+                Allocations.allocate(kind.engine().allocator(), write.request(), claims),
                 (granted, failure) -> new ObjectCommand.Claimed(write, granted == null ? Map.of() : granted, failure));
     }
 

@@ -18,28 +18,28 @@ import org.jspecify.annotations.Nullable;
 record Claiming(AtomicInteger requests, CompletionStage<Map<String, String>> claimed, CompletionStage<?> freed)
         implements ResourceStrategy, Allocator {
     @Override
-    public List<AllocationRequest> claims(@Nullable JsonNode before, JsonNode next) {
+    public List<AllocationRequest> allocationRequests(@Nullable JsonNode before, JsonNode next) {
         return List.of(new AllocationRequest(
                 "ports", "/data/port", next.at("/data/port").asText("")));
     }
 
     @Override
     public List<AllocationRequest> released(StoredObject before, @Nullable StoredObject next) {
-        return next == null ? claims(null, before.tree()) : List.of();
+        return next == null ? allocationRequests(null, before.tree()) : List.of();
     }
 
     @Override
-    public void grant(ObjectNode next, Map<String, String> granted) {
-        granted.forEach((path, value) -> Json.child(next, "data").put("port", value));
+    public void applyAllocations(ObjectNode next, Map<String, String> allocated) {
+        allocated.forEach((path, value) -> Json.child(next, "data").put("port", value));
     }
 
     @Override
-    public Allocator claimDesk() {
+    public Allocator allocator() {
         return this;
     }
 
     @Override
-    public CompletionStage<Map<String, String>> claim(
+    public CompletionStage<Map<String, String>> allocate(
             ResourceKey owner, List<AllocationRequest> wanted, boolean dryRun) {
         requests.incrementAndGet();
         return claimed;

@@ -27,7 +27,7 @@ public final class EngineRules implements InMemoryCluster.Rules {
     public WriteResponse decide(WriteRequest request, @Nullable StoredObject before) {
         return switch (engine(request.key()).decide(before, request, clock.instant())) {
             case Decision.Persist(var entry, var answer) -> answer;
-            case Decision.Claims claims -> throw new AssertionError("claims " + claims);
+            case Decision.Allocate allocate -> throw new AssertionError("no allocator for " + allocate);
             case Decision.Answer(var answer) -> answer;
         };
     }

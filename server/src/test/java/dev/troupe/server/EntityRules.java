@@ -45,7 +45,7 @@ final class EntityRules implements InMemoryCluster.Rules {
         ObjectEngine engine = Objects.requireNonNull(engines.get(request.key().resource()));
         return switch (engine.decide(before, request, clock.instant())) {
             case Decision.Persist(var entry, var answer) -> answer;
-            case Decision.Claims claims -> throw new AssertionError("claims " + claims);
+            case Decision.Allocate allocate -> throw new AssertionError("no allocator for " + allocate);
             case Decision.Answer(var answer) -> answer;
         };
     }

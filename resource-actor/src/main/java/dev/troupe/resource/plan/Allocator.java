@@ -17,7 +17,7 @@ public interface Allocator {
      * @return values by the paths of the requests; fails with an ApiException in Kubernetes' wording if a value is not
      *     available
      */
-    CompletionStage<Map<String, String>> claim(ResourceKey owner, List<AllocationRequest> claims, boolean dryRun);
+    CompletionStage<Map<String, String>> allocate(ResourceKey owner, List<AllocationRequest> requests, boolean dryRun);
 
     /** Frees values that the owner has given up. Does not fail: it logs errors, and leaves these values to a repair. */
     default CompletionStage<?> release(ResourceKey owner, List<AllocationRequest> values) {

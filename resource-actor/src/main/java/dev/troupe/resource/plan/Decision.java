@@ -19,12 +19,12 @@ public sealed interface Decision {
     /**
      * First allocate these values; then decide again with the result.
      *
-     * @param granted what the request has already
+     * @param allocated what the request has already
      */
-    record Claims(List<AllocationRequest> claims, Map<String, String> granted) implements Decision {
-        /** All values of the request. It keeps the earlier ones, or it could claim them in turn for ever. */
+    record Allocate(List<AllocationRequest> requests, Map<String, String> allocated) implements Decision {
+        /** All values of the request. It keeps the earlier ones, or it could request them in turn for ever. */
         public Map<String, String> with(Map<String, String> more) {
-            Map<String, String> all = new HashMap<>(granted);
+            Map<String, String> all = new HashMap<>(allocated);
             all.putAll(more);
             return all;
         }

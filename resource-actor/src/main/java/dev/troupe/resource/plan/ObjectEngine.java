@@ -74,7 +74,7 @@ public final class ObjectEngine {
         if (!isFinal) {
             return;
         }
-        List<AllocationRequest> open = rules.claims(before, next).stream()
+        List<AllocationRequest> open = rules.allocationRequests(before, next).stream()
                 .filter(claim -> !granted.containsKey(claim.path()))
                 .toList();
         if (!open.isEmpty()) {
@@ -108,7 +108,7 @@ public final class ObjectEngine {
                     : new ObjectEngine(this, granted, uid.isEmpty() ? uids : () -> uid, true);
             return engine.settled(current, request, now);
         } catch (ClaimsOpen open) {
-            return new Decision.Claims(open.claims(), granted);
+            return new Decision.Allocate(open.claims(), granted);
         }
     }
 
@@ -118,8 +118,8 @@ public final class ObjectEngine {
     }
 
     /** Allocates the unique values for objects of this kind. */
-    public Allocator claimDesk() {
-        return rules.claimDesk();
+    public Allocator allocator() {
+        return rules.allocator();
     }
 
     /** The allocated values that a committed write has given up. */
@@ -203,7 +203,7 @@ public final class ObjectEngine {
         warnings = Warnings.join(warnings, GatedFields.drop(kind, null, object));
         format.complete(object);
         format.completeChanges(MissingNode.getInstance(), object);
-        rules.grant(object, granted);
+        rules.applyAllocations(object, granted);
         refuse(format.create(object), name);
         refuse(rules.validate(null, object), name);
         claim(null, object);
@@ -353,7 +353,7 @@ public final class ObjectEngine {
             rules.recordTransitions(before, next, now);
         } else {
             format.completeChanges(before, next);
-            rules.grant(next, granted);
+            rules.applyAllocations(next, granted);
         }
         refuse(format.update(subresource, before, next, warnings), current.key().name());
         if (!isStatus) {

@@ -69,12 +69,12 @@ public interface ResourceStrategy {
      *
      * @param before the current object, null for a new one
      */
-    default List<AllocationRequest> claims(@Nullable JsonNode before, JsonNode next) {
+    default List<AllocationRequest> allocationRequests(@Nullable JsonNode before, JsonNode next) {
         return List.of();
     }
 
     /** Writes the allocated values into the object, before validation. */
-    default void grant(ObjectNode next, Map<String, String> granted) {}
+    default void applyAllocations(ObjectNode next, Map<String, String> allocated) {}
 
     /**
      * The values from shared ranges that the object had, and has no more.
@@ -85,8 +85,8 @@ public interface ResourceStrategy {
         return List.of();
     }
 
-    /** Allocates the values of {@link #claims}. */
-    default Allocator claimDesk() {
+    /** Allocates the values of {@link #allocationRequests}. */
+    default Allocator allocator() {
         throw new IllegalStateException("this kind allocates no values");
     }
 

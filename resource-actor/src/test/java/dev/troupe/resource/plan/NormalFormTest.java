@@ -241,7 +241,7 @@ class NormalFormTest {
                 case Decision.Persist(var entry, var answer) ->
                     answer.object().at(current == null ? 1 : current.revision() + 1);
                 case Decision.Answer(var answer) -> answer.object();
-                case Decision.Claims claims -> throw new AssertionError("claims " + claims);
+                case Decision.Allocate allocate -> throw new AssertionError("no allocator for " + allocate);
             };
         }
 

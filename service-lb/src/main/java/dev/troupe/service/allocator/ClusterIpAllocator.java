@@ -53,7 +53,7 @@ final class ClusterIpAllocator {
         return new ResourceKey(Resources.SERVICES, Json.text(parent, "namespace"), Json.text(parent, "name"));
     }
 
-    CompletionStage<String> claim(ResourceKey owner, String wanted, boolean dryRun) {
+    CompletionStage<String> allocate(ResourceKey owner, String wanted, boolean dryRun) {
         if (wanted.isEmpty()) {
             return any(owner, dryRun, 0);
         }

@@ -46,31 +46,31 @@ final class NodePortAllocator {
     }
 
     /** Allocates all of them; returns them by their paths. */
-    CompletionStage<Map<String, String>> claim(ResourceKey owner, List<AllocationRequest> claims, boolean dryRun) {
-        return claim(owner, claims, dryRun, 0);
+    CompletionStage<Map<String, String>> allocate(ResourceKey owner, List<AllocationRequest> requests, boolean dryRun) {
+        return allocate(owner, requests, dryRun, 0);
     }
 
-    private CompletionStage<Map<String, String>> claim(
-            ResourceKey owner, List<AllocationRequest> claims, boolean dryRun, int attempt) {
+    private CompletionStage<Map<String, String>> allocate(
+            ResourceKey owner, List<AllocationRequest> requests, boolean dryRun, int attempt) {
         return read().thenCompose(kept -> {
             ObjectNode data = Json.child(kept, "data");
-            Map<String, String> granted = new TreeMap<>();
+            Map<String, String> allocated = new TreeMap<>();
             List<FieldError> errors = new ArrayList<>();
-            claims.stream()
-                    .filter(claim -> !claim.wanted().isEmpty())
-                    .forEach(claim -> explicit(owner, claim, data, granted, errors));
-            claims.stream()
-                    .filter(claim -> claim.wanted().isEmpty())
-                    .forEach(claim -> any(owner, claim, data, granted, errors));
+            requests.stream()
+                    .filter(request -> !request.wanted().isEmpty())
+                    .forEach(request -> explicit(owner, request, data, allocated, errors));
+            requests.stream()
+                    .filter(request -> request.wanted().isEmpty())
+                    .forEach(request -> any(owner, request, data, allocated, errors));
             if (!errors.isEmpty()) {
                 return CompletableFuture.failedFuture(ApiException.invalid("", "Service", owner.name(), errors));
             }
             if (dryRun) {
-                return CompletableFuture.completedFuture(granted);
+                return CompletableFuture.completedFuture(allocated);
             }
-            return write(kept).thenApply(written -> granted).exceptionallyCompose(failure -> {
+            return write(kept).thenApply(written -> allocated).exceptionallyCompose(failure -> {
                 if (code(failure) == CONFLICT && attempt < ATTEMPTS) {
-                    return claim(owner, claims, false, attempt + 1);
+                    return allocate(owner, requests, false, attempt + 1);
                 }
                 return CompletableFuture.failedFuture(failure);
             });
@@ -79,27 +79,27 @@ final class NodePortAllocator {
 
     private void explicit(
             ResourceKey owner,
-            AllocationRequest claim,
+            AllocationRequest request,
             ObjectNode data,
-            Map<String, String> granted,
+            Map<String, String> allocated,
             List<FieldError> errors) {
-        int port = Integer.parseInt(claim.wanted());
-        String holder = Json.text(data, claim.wanted());
+        int port = Integer.parseInt(request.wanted());
+        String holder = Json.text(data, request.wanted());
         if (!range.contains(port)) {
-            errors.add(error(claim, "provided port is not in the valid range. The range of valid ports is " + range));
+            errors.add(error(request, "provided port is not in the valid range. The range of valid ports is " + range));
         } else if (!holder.isEmpty() && !holder.equals(name(owner))) {
-            errors.add(error(claim, "provided port is already allocated"));
+            errors.add(error(request, "provided port is already allocated"));
         } else {
-            data.put(claim.wanted(), name(owner));
-            granted.put(claim.path(), claim.wanted());
+            data.put(request.wanted(), name(owner));
+            allocated.put(request.path(), request.wanted());
         }
     }
 
     private void any(
             ResourceKey owner,
-            AllocationRequest claim,
+            AllocationRequest request,
             ObjectNode data,
-            Map<String, String> granted,
+            Map<String, String> allocated,
             List<FieldError> errors) {
         int count = range.last() - range.first() + 1;
         int start = random.nextInt(count);
@@ -107,20 +107,20 @@ final class NodePortAllocator {
             String port = Integer.toString(range.first() + (start + i) % count);
             if (!data.has(port)) {
                 data.put(port, name(owner));
-                granted.put(claim.path(), port);
+                allocated.put(request.path(), port);
                 return;
             }
         }
-        errors.add(FieldError.invalid(field(claim), "0", "failed to allocate a nodePort: range is full"));
+        errors.add(FieldError.invalid(field(request), "0", "failed to allocate a nodePort: range is full"));
     }
 
-    private static FieldError error(AllocationRequest claim, String why) {
-        return FieldError.invalid(field(claim), claim.wanted(), why);
+    private static FieldError error(AllocationRequest request, String why) {
+        return FieldError.invalid(field(request), request.wanted(), why);
     }
 
     /** {@code /spec/ports/0/nodePort} in Kubernetes' notation. */
-    private static String field(AllocationRequest claim) {
-        return claim.path().substring(1).replaceAll("/(\\d+)", "[$1]").replace('/', '.');
+    private static String field(AllocationRequest request) {
+        return request.path().substring(1).replaceAll("/(\\d+)", "[$1]").replace('/', '.');
     }
 
     private CompletionStage<ObjectNode> read() {

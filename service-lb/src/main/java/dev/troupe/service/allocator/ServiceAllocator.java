@@ -30,21 +30,21 @@ public final class ServiceAllocator implements Allocator {
     }
 
     @Override
-    public CompletionStage<Map<String, String>> claim(
-            ResourceKey owner, List<AllocationRequest> claims, boolean dryRun) {
+    public CompletionStage<Map<String, String>> allocate(
+            ResourceKey owner, List<AllocationRequest> requests, boolean dryRun) {
         CompletionStage<Map<String, String>> all = CompletableFuture.completedFuture(Map.of());
-        List<AllocationRequest> portClaims = claims.stream()
-                .filter(claim -> claim.range().equals(ServiceStrategy.NODE_PORTS))
+        List<AllocationRequest> portRequests = requests.stream()
+                .filter(request -> request.range().equals(ServiceStrategy.NODE_PORTS))
                 .toList();
-        if (!portClaims.isEmpty()) {
-            all = ports.claim(owner, portClaims, dryRun);
+        if (!portRequests.isEmpty()) {
+            all = ports.allocate(owner, portRequests, dryRun);
         }
-        for (AllocationRequest claim : claims) {
-            if (claim.range().equals(ServiceStrategy.CLUSTER_IPS)) {
-                all = all.thenCompose(granted -> addresses
-                        .claim(owner, claim.wanted(), dryRun)
-                        .thenApply(address -> with(granted, claim.path(), address))
-                        .exceptionallyCompose(failure -> releasePorts(owner, dryRun ? List.of() : granted.values())
+        for (AllocationRequest request : requests) {
+            if (request.range().equals(ServiceStrategy.CLUSTER_IPS)) {
+                all = all.thenCompose(allocated -> addresses
+                        .allocate(owner, request.wanted(), dryRun)
+                        .thenApply(address -> with(allocated, request.path(), address))
+                        .exceptionallyCompose(failure -> releasePorts(owner, dryRun ? List.of() : allocated.values())
                                 .thenCompose(_ -> CompletableFuture.failedFuture(failure))));
             }
         }
@@ -82,8 +82,8 @@ public final class ServiceAllocator implements Allocator {
                 .toList();
     }
 
-    private static Map<String, String> with(Map<String, String> granted, String path, String value) {
-        Map<String, String> more = new HashMap<>(granted);
+    private static Map<String, String> with(Map<String, String> allocated, String path, String value) {
+        Map<String, String> more = new HashMap<>(allocated);
         more.put(path, value);
         return more;
     }

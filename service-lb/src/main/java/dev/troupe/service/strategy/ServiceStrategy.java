@@ -29,16 +29,16 @@ public final class ServiceStrategy implements ResourceStrategy {
     private static final String CLUSTER_IP = "/spec/clusterIP";
     private static final String HEALTH_PORT = "healthCheckNodePort";
 
-    private final Supplier<Allocator> desk;
+    private final Supplier<Allocator> allocator;
 
-    /** @param desk requested with the first claim */
-    public ServiceStrategy(Supplier<Allocator> desk) {
-        this.desk = desk;
+    /** @param allocator requested with the first allocation */
+    public ServiceStrategy(Supplier<Allocator> allocator) {
+        this.allocator = allocator;
     }
 
     @Override
-    public Allocator claimDesk() {
-        return desk.get();
+    public Allocator allocator() {
+        return allocator.get();
     }
 
     @Override
@@ -169,30 +169,30 @@ public final class ServiceStrategy implements ResourceStrategy {
     }
 
     @Override
-    public List<AllocationRequest> claims(@Nullable JsonNode before, JsonNode next) {
-        List<AllocationRequest> claims = new ArrayList<>();
+    public List<AllocationRequest> allocationRequests(@Nullable JsonNode before, JsonNode next) {
+        List<AllocationRequest> requests = new ArrayList<>();
         if (ServiceSpecs.hasClusterIp(next)) {
             String wanted = ServiceSpecs.clusterIp(next);
             String had = before == null ? "" : ServiceSpecs.clusterIp(before);
             if (wanted.isEmpty() || !wanted.equals(had)) {
-                claims.add(new AllocationRequest(CLUSTER_IPS, CLUSTER_IP, wanted));
+                requests.add(new AllocationRequest(CLUSTER_IPS, CLUSTER_IP, wanted));
             }
         }
         if (ServiceSpecs.hasNodePorts(next)) {
-            claimNodePorts(before, next, claims);
+            requestNodePorts(before, next, requests);
         }
         int health = next.at("/spec/" + HEALTH_PORT).asInt();
         if (ServiceSpecs.hasHealthPort(next)
                 && (health == 0
                         || before == null
                         || before.at("/spec/" + HEALTH_PORT).asInt() != health)) {
-            claims.add(new AllocationRequest(
+            requests.add(new AllocationRequest(
                     NODE_PORTS, "/spec/" + HEALTH_PORT, health == 0 ? "" : Integer.toString(health)));
         }
-        return claims;
+        return requests;
     }
 
-    private static void claimNodePorts(@Nullable JsonNode before, JsonNode next, List<AllocationRequest> claims) {
+    private static void requestNodePorts(@Nullable JsonNode before, JsonNode next, List<AllocationRequest> requests) {
         Set<Integer> held = before == null ? new HashSet<>() : nodePorts(before.path("spec"));
         boolean allocates = ServiceSpecs.allocatesNodePorts(next);
         JsonNode ports = next.at("/spec/ports");
@@ -201,11 +201,11 @@ public final class ServiceStrategy implements ResourceStrategy {
             int wanted = ports.get(i).path("nodePort").asInt();
             String path = "/spec/ports/" + i + "/nodePort";
             if (wanted != 0 && held.add(wanted)) { // once for all protocols
-                claims.add(new AllocationRequest(NODE_PORTS, path, Integer.toString(wanted)));
+                requests.add(new AllocationRequest(NODE_PORTS, path, Integer.toString(wanted)));
             } else if (wanted == 0 && allocates) {
                 // A new Service gets one node port for TCP and UDP of the same port; see shareNodePorts.
                 if (before != null || shared.add(ports.get(i).path("port").asInt())) {
-                    claims.add(new AllocationRequest(NODE_PORTS, path, ""));
+                    requests.add(new AllocationRequest(NODE_PORTS, path, ""));
                 }
             }
         }
@@ -230,8 +230,8 @@ public final class ServiceStrategy implements ResourceStrategy {
     }
 
     @Override
-    public void grant(ObjectNode next, Map<String, String> granted) {
-        granted.forEach((path, value) -> {
+    public void applyAllocations(ObjectNode next, Map<String, String> allocated) {
+        allocated.forEach((path, value) -> {
             if (path.equals(CLUSTER_IP)) {
                 ObjectNode spec = Json.child(next, "spec");
                 spec.put("clusterIP", value).putArray("clusterIPs").add(value);
@@ -242,7 +242,7 @@ public final class ServiceStrategy implements ResourceStrategy {
                 }
             }
         });
-        if (!granted.isEmpty() && ServiceSpecs.allocatesNodePorts(next)) {
+        if (!allocated.isEmpty() && ServiceSpecs.allocatesNodePorts(next)) {
             shareNodePorts(next);
         }
     }

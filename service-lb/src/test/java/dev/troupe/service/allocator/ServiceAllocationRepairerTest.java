@@ -33,7 +33,7 @@ class ServiceAllocationRepairerTest {
     @BeforeEach
     void begin() {
         new ServiceAllocator(ClusterIpRange.parse("10.96.0.0/28"), NODE_PORTS, parts, new Random(1))
-                .claim(WEB, List.of(new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.7")), false)
+                .allocate(WEB, List.of(new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.7")), false)
                 .toCompletableFuture()
                 .join();
         cluster.create((ObjectNode) Json.read("""

@@ -22,7 +22,7 @@ class ServiceAllocatorTest {
     private static final AllocationRequest ANY_PORT = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "");
 
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
-    private final ServiceAllocator claims = new ServiceAllocator(
+    private final ServiceAllocator allocator = new ServiceAllocator(
             ClusterIpRange.parse("10.96.0.0/28"),
             NodePortRange.parse("30000-30003"),
             new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system()),
@@ -32,8 +32,9 @@ class ServiceAllocatorTest {
         return new ResourceKey("services", "default", name);
     }
 
-    private Map<String, String> claim(String name, boolean dryRun, AllocationRequest... wanted) {
-        return claims.claim(service(name), List.of(wanted), dryRun)
+    private Map<String, String> allocate(String name, boolean dryRun, AllocationRequest... wanted) {
+        return allocator
+                .allocate(service(name), List.of(wanted), dryRun)
                 .toCompletableFuture()
                 .join();
     }
@@ -42,38 +43,38 @@ class ServiceAllocatorTest {
     void givesNothingTwice() {
         Set<String> addresses = new HashSet<>();
         for (int i = 0; i < 14; i++) {
-            addresses.add(claim("s" + i, false, ANY_ADDRESS).get("/spec/clusterIP"));
+            addresses.add(allocate("s" + i, false, ANY_ADDRESS).get("/spec/clusterIP"));
         }
         assertThat(addresses).hasSize(14).doesNotContain("10.96.0.0", "10.96.0.15");
-        assertThatThrownBy(() -> claim("late", false, ANY_ADDRESS))
+        assertThatThrownBy(() -> allocate("late", false, ANY_ADDRESS))
                 .isInstanceOf(CompletionException.class)
                 .hasMessageContaining("range is full");
         Set<String> ports = new HashSet<>();
         for (int i = 0; i < 4; i++) {
-            ports.add(claim("s" + i, false, ANY_PORT).get("/spec/ports/0/nodePort"));
+            ports.add(allocate("s" + i, false, ANY_PORT).get("/spec/ports/0/nodePort"));
         }
         assertThat(ports).containsExactlyInAnyOrder("30000", "30001", "30002", "30003");
-        assertThatThrownBy(() -> claim("late", false, ANY_PORT)).hasMessageContaining("range is full");
+        assertThatThrownBy(() -> allocate("late", false, ANY_PORT)).hasMessageContaining("range is full");
     }
 
     @Test
     void refusesInKubernetesWords() {
         AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
-        claim("first", false, address);
-        assertThat(claim("first", false, address)).containsValue("10.96.0.5");
-        assertThatThrownBy(() -> claim("second", false, address))
+        allocate("first", false, address);
+        assertThat(allocate("first", false, address)).containsValue("10.96.0.5");
+        assertThatThrownBy(() -> allocate("second", false, address))
                 .hasMessageContaining("Service \"second\" is invalid: spec.clusterIPs: Invalid value: [\"10.96.0.5\"]:"
                         + " failed to allocate IP 10.96.0.5: provided IP is already allocated");
         assertThatThrownBy(() ->
-                        claim("second", false, new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.97.0.1")))
+                        allocate("second", false, new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.97.0.1")))
                 .hasMessageContaining("The range of valid IPs is 10.96.0.0/28");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/1/nodePort", "30002");
-        claim("first", false, port);
-        assertThatThrownBy(() -> claim("second", false, port))
+        allocate("first", false, port);
+        assertThatThrownBy(() -> allocate("second", false, port))
                 .hasMessageContaining(
                         "spec.ports[1].nodePort: Invalid value: 30002: provided port is already allocated");
         assertThatThrownBy(() ->
-                        claim("second", false, new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "80")))
+                        allocate("second", false, new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "80")))
                 .hasMessageContaining(
                         "provided port is not in the valid range. The range of valid ports is 30000-30003");
     }
@@ -82,32 +83,34 @@ class ServiceAllocatorTest {
     void onlyTheOwnerReleasesItsValues() {
         AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
-        claim("a", false, address, port);
-        claims.release(service("b"), List.of(address, port))
+        allocate("a", false, address, port);
+        allocator
+                .release(service("b"), List.of(address, port))
                 .toCompletableFuture()
                 .join();
-        assertThatThrownBy(() -> claim("b", false, address)).hasMessageContaining("already allocated");
-        assertThatThrownBy(() -> claim("b", false, port)).hasMessageContaining("already allocated");
-        claims.release(service("a"), List.of(address, port))
+        assertThatThrownBy(() -> allocate("b", false, address)).hasMessageContaining("already allocated");
+        assertThatThrownBy(() -> allocate("b", false, port)).hasMessageContaining("already allocated");
+        allocator
+                .release(service("a"), List.of(address, port))
                 .toCompletableFuture()
                 .join();
-        assertThat(claim("b", false, address, port)).containsValues("10.96.0.5", "30002");
+        assertThat(allocate("b", false, address, port)).containsValues("10.96.0.5", "30002");
     }
 
     @Test
     void aRefusedAddressLeavesThePortsFree() {
         AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.97.0.1");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
-        assertThatThrownBy(() -> claim("a", false, address, port)).hasMessageContaining("valid range");
-        assertThat(claim("b", false, port)).containsValue("30002");
+        assertThatThrownBy(() -> allocate("a", false, address, port)).hasMessageContaining("valid range");
+        assertThat(allocate("b", false, port)).containsValue("30002");
     }
 
     @Test
     void aDryRunTakesNothing() {
         AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
-        claim("a", true, address, port);
-        assertThat(claim("b", false, address, port)).containsValues("10.96.0.5", "30002");
+        allocate("a", true, address, port);
+        assertThat(allocate("b", false, address, port)).containsValues("10.96.0.5", "30002");
     }
 
     @Test

@@ -33,21 +33,22 @@ class ServiceStrategyTest {
         ObjectNode service =
                 service("{\"type\":\"NodePort\",\"ports\":[{\"port\":80},{\"port\":81,\"nodePort\":30081}]}");
         rules.prepareCreate(service, Instant.EPOCH);
-        assertThat(rules.claims(null, service))
+        assertThat(rules.allocationRequests(null, service))
                 .containsExactly(
                         new AllocationRequest("cluster-ips", "/spec/clusterIP", ""),
                         new AllocationRequest("node-ports", "/spec/ports/0/nodePort", ""),
                         new AllocationRequest("node-ports", "/spec/ports/1/nodePort", "30081"));
-        rules.grant(service, Map.of("/spec/clusterIP", "10.96.1.2", "/spec/ports/0/nodePort", "30099"));
+        rules.applyAllocations(service, Map.of("/spec/clusterIP", "10.96.1.2", "/spec/ports/0/nodePort", "30099"));
         assertThat(service.at("/spec/clusterIPs")).hasToString("[\"10.96.1.2\"]");
         assertThat(service.at("/spec/ports/0/nodePort").asInt()).isEqualTo(30_099);
     }
 
     @Test
     void headlessAndExternalNamesClaimNothing() {
-        assertThat(rules.claims(null, service("{\"type\":\"ClusterIP\",\"clusterIP\":\"None\"}")))
+        assertThat(rules.allocationRequests(null, service("{\"type\":\"ClusterIP\",\"clusterIP\":\"None\"}")))
                 .isEmpty();
-        assertThat(rules.claims(null, service("{\"type\":\"ExternalName\"}"))).isEmpty();
+        assertThat(rules.allocationRequests(null, service("{\"type\":\"ExternalName\"}")))
+                .isEmpty();
     }
 
     @Test
@@ -59,7 +60,7 @@ class ServiceStrategyTest {
         rules.prepareUpdate(before, next);
         assertThat(next.at("/spec/clusterIP").asText()).isEqualTo("10.96.1.2");
         assertThat(next.at("/spec/ports/1/nodePort").asInt()).isEqualTo(30_099);
-        assertThat(rules.claims(before, next))
+        assertThat(rules.allocationRequests(before, next))
                 .containsExactly(new AllocationRequest("node-ports", "/spec/ports/0/nodePort", ""));
     }
 
@@ -94,7 +95,7 @@ class ServiceStrategyTest {
                 .add(Json.read("{\"name\":\"b\",\"port\":81}"))
                 .add(Json.read("{\"name\":\"c\",\"port\":82,\"nodePort\":30082}"));
         rules.prepareUpdate(next, more);
-        assertThat(rules.claims(next, more))
+        assertThat(rules.allocationRequests(next, more))
                 .contains(new AllocationRequest("node-ports", "/spec/ports/2/nodePort", "30082"))
                 .noneMatch(claim -> claim.path().startsWith("/spec/ports/1"));
         ObjectNode plain = next.deepCopy();
@@ -109,14 +110,14 @@ class ServiceStrategyTest {
                 + "{\"name\":\"tcp\",\"port\":53,\"protocol\":\"TCP\"},{\"name\":\"web\",\"port\":80}]}";
         ObjectNode created = service(ports);
         rules.prepareCreate(created, Instant.EPOCH);
-        assertThat(rules.claims(null, created))
+        assertThat(rules.allocationRequests(null, created))
                 .filteredOn(claim -> claim.range().equals("node-ports"))
                 .extracting(AllocationRequest::path)
                 .containsExactly("/spec/ports/0/nodePort", "/spec/ports/2/nodePort");
-        rules.grant(created, Map.of("/spec/ports/0/nodePort", "30053", "/spec/ports/2/nodePort", "30080"));
+        rules.applyAllocations(created, Map.of("/spec/ports/0/nodePort", "30053", "/spec/ports/2/nodePort", "30080"));
         assertThat(created.at("/spec/ports").findValuesAsText("nodePort")).containsExactly("30053", "30053", "30080");
 
-        assertThat(rules.claims(null, created))
+        assertThat(rules.allocationRequests(null, created))
                 .as("nothing is left to claim")
                 .filteredOn(claim -> claim.range().equals("node-ports"))
                 .extracting(AllocationRequest::path)
