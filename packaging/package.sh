@@ -79,6 +79,8 @@ make_system_files() {
   make_completion "$usr/share/bash-completion/completions"
   make_manual "$usr/share/man/man1"
   gzip -9n "$usr"/share/man/man1/*.1
+  mkdir -p "$usr/share/doc/troupe"
+  "$program/runtime/bin/java" -cp "$(echo "$program"/cli-*.jar)" dev.troupe.server.settings.SettingsPage >"$usr/share/doc/troupe/settings.md"
   chmod 644 "$usr"/share/{man/man1,bash-completion/completions}/*
 }
 

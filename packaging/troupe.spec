@@ -49,4 +49,5 @@ fi
 /usr/lib/sysctl.d/90-troupe.conf
 /usr/lib/sysusers.d/troupe.conf
 /usr/share/bash-completion/completions/troupe
+/usr/share/doc/troupe
 /usr/share/man/man1/troupe*.1.gz

@@ -33,6 +33,7 @@ class ITPackage {
             Files.copy(deb, machine.file(PACKAGE));
             // The machine may have this host's programs, which need not come from Debian's packages.
             machine.run("dpkg", "--install", "--force-depends", PACKAGE);
+            assertThat(machine.run("dpkg-deb", "--contents", PACKAGE)).contains("/usr/share/doc/troupe/settings.md");
             machine.run("troupe", "init", "--apiserver-advertise-address=" + machine.address());
             machine.run("systemctl", "enable", "--now", "troupe");
             ITMachines.awaitNodes(machine, ADMIN, "m1");

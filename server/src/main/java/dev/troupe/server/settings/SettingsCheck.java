@@ -21,13 +21,8 @@ final class SettingsCheck {
     private static final String OWN = "troupe";
     private static final String PEKKO = "pekko";
 
-    /** The settings that have no default: those of the machine, and properties of the JVM. */
-    private static final List<String> WITHOUT_DEFAULT =
-            own("machine.name machine.address machine.data machine.pki machine.ready-file machine.runtime"
-                    + " machine.network-name machine.pod-subnet home class-path log-level failpoint");
-
     /** The objects whose keys the user or Pekko defines. */
-    private static final List<String> OPEN = own(
+    static final List<String> OPEN = own(
             "node.labels node.annotations scheduler.weights messages journal snapshot-store lease.dispatcher cluster.arbiter");
 
     /** The times for which released versions read a number as milliseconds. All others of Troupe need a unit. */
@@ -60,15 +55,27 @@ final class SettingsCheck {
     private static final int FAR = 1000;
 
     private final Config defaults;
+    private final List<String> withoutDefault;
 
     SettingsCheck() {
         // ConfigFactory.load() includes the properties of the JVM, which are to be checked.
-        Config loaded = ConfigFactory.load();
-        this.defaults = ConfigFactory.defaultApplication()
-                .withOnlyPath(OWN)
-                .withFallback(ConfigFactory.defaultReferenceUnresolved().withOnlyPath(OWN))
-                .withFallback(loaded.withoutPath(OWN))
+        this.defaults = ownDefaults()
+                .withFallback(ConfigFactory.load().withoutPath(OWN))
                 .resolve();
+        this.withoutDefault =
+                withoutDefault().entrySet().stream().map(Map.Entry::getKey).toList();
+    }
+
+    /** Troupe's settings as its files define them, with their comments. */
+    static Config ownDefaults() {
+        return ConfigFactory.defaultApplication()
+                .withOnlyPath(OWN)
+                .withFallback(ConfigFactory.defaultReferenceUnresolved().withOnlyPath(OWN));
+    }
+
+    /** The settings of the machine, and properties of the JVM. Only their names and comments have a meaning. */
+    static Config withoutDefault() {
+        return ConfigFactory.parseResources("without-default.conf");
     }
 
     private static List<String> own(String names) {
@@ -99,7 +106,7 @@ final class SettingsCheck {
     }
 
     private Optional<String> ofName(String path) {
-        if (WITHOUT_DEFAULT.contains(path) || OPEN.stream().anyMatch(open -> path.startsWith(open + '.'))) {
+        if (withoutDefault.contains(path) || OPEN.stream().anyMatch(open -> path.startsWith(open + '.'))) {
             return Optional.empty();
         }
         boolean ofPekko = path.startsWith(PEKKO + '.');
@@ -109,7 +116,7 @@ final class SettingsCheck {
                         defaults.entrySet().stream()
                                 .map(Map.Entry::getKey)
                                 .filter(name -> name.startsWith(OWN + '.') || name.startsWith(PEKKO + '.')),
-                        WITHOUT_DEFAULT.stream()),
+                        withoutDefault.stream()),
                 OPEN.stream().map(open -> open + '.' + last));
         return known.map(name -> Map.entry(name, nearness(path, name)))
                 .min(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
