@@ -54,11 +54,17 @@ public record ApiServerSettings(
 
     /** Reads the settings from a configuration with the whole section {@code troupe}. */
     public static ApiServerSettings from(Config root) {
+        return from(root, "");
+    }
+
+    /** @param address the one to advertise, unless the configuration specifies another */
+    public static ApiServerSettings from(Config root, String address) {
         Config api = root.getConfig("troupe.api");
+        String advertised = api.getString("advertised-host");
         return new ApiServerSettings(
                 api.getString("host"),
                 api.getInt("port"),
-                api.getString("advertised-host"),
+                advertised.isEmpty() ? address : advertised,
                 eventLoops(api.getInt("event-loops"), Runtime.getRuntime().availableProcessors()),
                 api.getBoolean("native-tls"),
                 Math.toIntExact(api.getBytes("max-body-size")),
@@ -70,101 +76,6 @@ public record ApiServerSettings(
                 AdmissionSettings.from(api),
                 LimitSettings.from(api.getConfig("limits")),
                 AuditSettings.from(root));
-    }
-
-    /** A copy that advertises this address, unless the configuration specifies another. */
-    public ApiServerSettings advertising(String address) {
-        return new ApiServerSettings(
-                host,
-                port,
-                advertisedHost.isEmpty() ? address : advertisedHost,
-                eventLoops,
-                nativeTls,
-                maxBodyBytes,
-                maxHeadBytes,
-                bookmarkSeconds,
-                minWatchSeconds,
-                watchQueueEvents,
-                fullAccessGroups,
-                admission,
-                limits,
-                audit);
-    }
-
-    /** A copy with another address; tests use port 0. */
-    public ApiServerSettings at(String newHost, int newPort) {
-        return new ApiServerSettings(
-                newHost,
-                newPort,
-                advertisedHost,
-                eventLoops,
-                nativeTls,
-                maxBodyBytes,
-                maxHeadBytes,
-                bookmarkSeconds,
-                minWatchSeconds,
-                watchQueueEvents,
-                fullAccessGroups,
-                admission,
-                limits,
-                audit);
-    }
-
-    /** A copy with other settings of admission. */
-    public ApiServerSettings admitting(AdmissionSettings newAdmission) {
-        return new ApiServerSettings(
-                host,
-                port,
-                advertisedHost,
-                eventLoops,
-                nativeTls,
-                maxBodyBytes,
-                maxHeadBytes,
-                bookmarkSeconds,
-                minWatchSeconds,
-                watchQueueEvents,
-                fullAccessGroups,
-                newAdmission,
-                limits,
-                audit);
-    }
-
-    /** A copy with other limits. */
-    public ApiServerSettings within(LimitSettings newLimits) {
-        return new ApiServerSettings(
-                host,
-                port,
-                advertisedHost,
-                eventLoops,
-                nativeTls,
-                maxBodyBytes,
-                maxHeadBytes,
-                bookmarkSeconds,
-                minWatchSeconds,
-                watchQueueEvents,
-                fullAccessGroups,
-                admission,
-                newLimits,
-                audit);
-    }
-
-    /** A copy with another audit log. */
-    public ApiServerSettings auditing(AuditSettings newAudit) {
-        return new ApiServerSettings(
-                host,
-                port,
-                advertisedHost,
-                eventLoops,
-                nativeTls,
-                maxBodyBytes,
-                maxHeadBytes,
-                bookmarkSeconds,
-                minWatchSeconds,
-                watchQueueEvents,
-                fullAccessGroups,
-                admission,
-                limits,
-                newAudit);
     }
 
     /** @param configured 0 for half of the cores: the actors and the database need the others */

@@ -14,7 +14,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.aggregation.FrontProxy;
-import dev.troupe.apiserver.audit.AuditSettings;
 import dev.troupe.apiserver.node.Upgrades;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
@@ -37,12 +36,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -86,15 +83,9 @@ final class AggregationTest {
         Path policy = Files.writeString(
                 directory.resolve("policy.yaml"),
                 "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]");
-        AuditSettings audit = new AuditSettings(
-                Optional.of(policy),
-                directory.resolve("audit.log"),
-                AuditSettings.Mode.BLOCKING,
-                1 << 20,
-                0,
-                Duration.ZERO,
-                1 << 20);
-        server = new ServerFixture(InstantSource.system(), settings -> settings.auditing(audit));
+        server = new ServerFixture(
+                InstantSource.system(),
+                ServerFixture.withAudit(policy, directory.resolve("audit.log"), "max-size = 1 MiB"));
         server.cluster.create(identity.secret(ReversingCipher.INSTANCE));
         String address = ProxyTest.address();
         sample = HttpsServer.create(new InetSocketAddress(address, 0), 0);

@@ -129,11 +129,11 @@ final class ApiServerSettingsTest {
 
     @Test
     void whatIsConfiguredIsAdvertisedRatherThanWhatIsKnown() {
-        ApiServerSettings settings = ApiServerSettings.from(ConfigFactory.load());
-        assertThat(settings.advertising("10.0.0.9").advertisedHost()).isEqualTo("10.0.0.9");
-        assertThat(settings.advertising("10.0.0.9").advertising("10.0.0.8").advertisedHost())
-                .isEqualTo("10.0.0.9");
-        assertThat(settings.advertising("10.0.0.9").advertising("")).isEqualTo(settings.advertising("10.0.0.9"));
+        assertThat(ApiServerSettings.from(ConfigFactory.load(), "10.0.0.8").advertisedHost())
+                .isEqualTo("10.0.0.8");
+        var config = ServerFixture.with("advertised-host = 10.0.0.9").apply(ConfigFactory.load());
+        assertThat(ApiServerSettings.from(config, "10.0.0.8").advertisedHost()).isEqualTo("10.0.0.9");
+        assertThat(ApiServerSettings.from(config).advertisedHost()).isEqualTo("10.0.0.9");
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.DefaultFlowControl;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.limit.LimitSettings;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.InputStream;
 import java.net.Socket;
@@ -14,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Requests wait for seats of their priority level. */
 final class FlowControlTest {
-    private static final Duration LONG = Duration.ofMinutes(5);
     private static final String REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
     private static final String REVIEW = "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"SelfSubjectReview\"}";
 
@@ -37,8 +34,11 @@ final class FlowControlTest {
     /** One seat for each level. */
     @BeforeEach
     void start() throws Exception {
-        LimitSettings limits = new LimitSettings(1000, LONG, LONG, 1, 1, LONG, 1 << 30, 1 << 30);
-        server = new ServerFixture(InstantSource.system(), settings -> settings.within(limits));
+        String limits = """
+                limits { connections = 1000, first-request = 5 m, idle = 5 m, reads = 1, writes = 1, transfer = 5 m }
+                limits { body-bytes = 1 GiB, answer-bytes = 1 GiB }
+                """;
+        server = new ServerFixture(InstantSource.system(), ServerFixture.with(limits));
         DefaultFlowControl.all().values().forEach(server.cluster::create);
     }
 

@@ -8,7 +8,6 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.patch.Patches;
 import dev.troupe.api.schema.Schemas;
-import dev.troupe.apiserver.audit.AuditSettings;
 import dev.troupe.protocol.object.WriteRequest;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +22,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -223,20 +221,15 @@ final class FuzzTest {
         long seed = Long.getLong("troupe.fuzz.seed", System.nanoTime());
         System.out.println("FuzzTest seed " + seed);
         RandomGenerator random = new SplittableRandom(seed);
-        AuditSettings audit = new AuditSettings(
-                Optional.of(Files.writeString(directory.resolve("policy.yaml"), """
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), """
                     apiVersion: audit.k8s.io/v1
                     kind: Policy
                     rules: [{level: RequestResponse}]
-                    """)),
-                directory.resolve("audit.log"),
-                AuditSettings.Mode.BLOCKING,
-                0,
-                0,
-                Duration.ZERO,
-                1 << 20);
+                    """);
+        Path log = directory.resolve("audit.log");
         Set<String> answered = new TreeSet<>();
-        try (ServerFixture server = new ServerFixture(InstantSource.system(), settings -> settings.auditing(audit))) {
+        try (ServerFixture server =
+                new ServerFixture(InstantSource.system(), ServerFixture.withAudit(policy, log, "max-size = 0"))) {
             server.cluster.refuse(FuzzTest::patched);
             server.nodes.log = subscriber -> subscriber.onSubscribe(new EmptyLog(subscriber));
             HttpClient client = server.http;
@@ -245,7 +238,7 @@ final class FuzzTest {
             }
         }
         List<String> logged = new ArrayList<>();
-        for (String line : Files.readAllLines(audit.logFile())) {
+        for (String line : Files.readAllLines(log)) {
             JsonNode event = Json.read(line);
             if (event.path("stage").asText().equals("ResponseComplete")) {
                 logged.add(event.path("auditID").asText());

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.greaterThan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.DefaultFlowControl;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.limit.LimitSettings;
 import dev.troupe.testkit.InMemoryCluster;
 import java.io.IOException;
 import java.net.Socket;
@@ -219,9 +218,8 @@ final class ITFlood {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void greedyListsDoNotStarveOthers() throws Exception {
-        Duration minute = Duration.ofMinutes(1);
-        LimitSettings limits = new LimitSettings(4000, minute, minute, 400, 200, minute, 1 << 30, 1 << 30);
-        try (ServerFixture server = new ServerFixture(InstantSource.system(), settings -> settings.within(limits))) {
+        String limits = "limits { first-request = 1 m, idle = 1 m, body-bytes = 1 GiB, answer-bytes = 1 GiB }";
+        try (ServerFixture server = new ServerFixture(InstantSource.system(), ServerFixture.with(limits))) {
             fill(server.cluster);
             Latencies.measure(server, "first-", USER, new AtomicLong());
             Latencies quiet = Latencies.measure(server, "quiet-", USER, new AtomicLong());

@@ -61,7 +61,21 @@ final class LimitsTest {
     private ServerFixture server;
 
     private void start(LimitSettings limits) throws Exception {
-        server = new ServerFixture(InstantSource.system(), settings -> settings.within(limits));
+        server = new ServerFixture(
+                InstantSource.system(),
+                ServerFixture.with(
+                        """
+                limits { connections = %s, first-request = %s ms, idle = %s ms, reads = %s, writes = %s }
+                limits { transfer = %s ms, body-bytes = %s, answer-bytes = %s }
+                """,
+                        limits.connections(),
+                        limits.firstRequest().toMillis(),
+                        limits.idle().toMillis(),
+                        limits.reads(),
+                        limits.writes(),
+                        limits.transfer().toMillis(),
+                        limits.bodyBytes(),
+                        limits.answerBytes()));
     }
 
     private static LimitSettings limits(Duration first, Duration idle, Duration transfer) {

@@ -2,6 +2,7 @@ package dev.troupe.apiserver;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.api.IpNetwork;
@@ -86,28 +87,36 @@ public final class ServerFixture implements AutoCloseable {
         this(InstantSource.system(), settings -> settings);
     }
 
-    public ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change) throws Exception {
+    public ServerFixture(InstantSource clock, UnaryOperator<Config> change) throws Exception {
         this(clock, change, Kinds.builtIn());
     }
 
-    public ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change, Kinds kinds) throws Exception {
+    public ServerFixture(InstantSource clock, UnaryOperator<Config> change, Kinds kinds) throws Exception {
         this(clock, change, kinds, Tokens.of(Map.of()));
     }
 
     /** @param others further users */
-    public ServerFixture(InstantSource clock, UnaryOperator<ApiServerSettings> change, Kinds kinds, Tokens others)
+    public ServerFixture(InstantSource clock, UnaryOperator<Config> change, Kinds kinds, Tokens others)
             throws Exception {
         this(clock, change, kinds, others, new InMemoryCluster(clock));
     }
 
     public ServerFixture(
-            InstantSource clock,
-            UnaryOperator<ApiServerSettings> change,
-            Kinds kinds,
-            Tokens others,
-            InMemoryCluster objects)
+            InstantSource clock, UnaryOperator<Config> change, Kinds kinds, Tokens others, InMemoryCluster objects)
             throws Exception {
         this(clock, change, kinds, others, objects, null, CONNECT_TIMEOUT);
+    }
+
+    /** @param settings of {@code troupe.api}, in HOCON, as a format for the values */
+    public static UnaryOperator<Config> with(String settings, Object... values) {
+        return ConfigFactory.parseString(settings.formatted(values)).atPath("troupe.api")::withFallback;
+    }
+
+    /** @param more other settings of {@code troupe.api.audit} */
+    public static UnaryOperator<Config> withAudit(Path policy, Path log, String more) {
+        return with(
+                "audit { policy-file = \"%s\", log-file = \"%s\", max-backups = 0, max-age = 0, buffer-size = 1 MiB, %s }",
+                policy, log, more);
     }
 
     /** A server that soon gives up on other nodes, for tests of those that never answer. */
@@ -138,7 +147,7 @@ public final class ServerFixture implements AutoCloseable {
     /** @param known the keys of a cluster that has other API servers; null for a new cluster */
     private ServerFixture(
             InstantSource clock,
-            UnaryOperator<ApiServerSettings> change,
+            UnaryOperator<Config> change,
             Kinds kinds,
             Tokens others,
             InMemoryCluster objects,
@@ -153,8 +162,8 @@ public final class ServerFixture implements AutoCloseable {
             cluster.create(namespace("default"));
             DefaultRoles.all().values().forEach(cluster::create);
         }
-        ApiServerSettings settings =
-                ApiServerSettings.from(ConfigFactory.load()).at("127.0.0.1", 0);
+        ApiServerSettings settings = ApiServerSettings.from(
+                change.apply(with("host = 127.0.0.1, port = 0").apply(ConfigFactory.load())));
         ServiceAccountTokens accounts = ServiceAccountTokens.of(ISSUER, cluster, ReversingCipher.INSTANCE, clock);
         Tokens tokens = Tokens.of(Map.of(
                         MASTER_TOKEN, new UserInfo("root", List.of(Pki.MASTERS, "system:authenticated")),
@@ -186,9 +195,7 @@ public final class ServerFixture implements AutoCloseable {
                         Map.of("planner", "scheduler")),
                 ReversingCipher.INSTANCE,
                 clock);
-        server = ApiServer.start(change.apply(settings), ports)
-                .toCompletableFuture()
-                .join();
+        server = ApiServer.start(settings, ports).toCompletableFuture().join();
         http = client(pki.admin());
     }
 

@@ -34,22 +34,7 @@ final class WatchTest {
     @BeforeAll
     static void start() throws Exception {
         server = new ServerFixture(
-                InstantSource.system(),
-                settings -> new ApiServerSettings(
-                        settings.host(),
-                        settings.port(),
-                        settings.advertisedHost(),
-                        settings.eventLoops(),
-                        settings.nativeTls(),
-                        settings.maxBodyBytes(),
-                        settings.maxHeadBytes(),
-                        1,
-                        settings.minWatchSeconds(),
-                        QUEUE,
-                        settings.fullAccessGroups(),
-                        settings.admission(),
-                        settings.limits(),
-                        settings.audit()));
+                InstantSource.system(), ServerFixture.with("bookmark-interval = 1 s, watch-queue-events = %s", QUEUE));
     }
 
     @AfterAll

@@ -148,7 +148,9 @@ final class ControlNodesUnderTest implements AutoCloseable {
                 ReversingCipher.INSTANCE,
                 clock);
         ApiServer server = ApiServer.start(
-                        ApiServerSettings.from(ConfigFactory.load()).at("127.0.0.1", 0), ports)
+                        ApiServerSettings.from(ConfigFactory.parseString("troupe.api { host = 127.0.0.1, port = 0 }")
+                                .withFallback(ConfigFactory.load())),
+                        ports)
                 .toCompletableFuture()
                 .join();
         running.add(server);

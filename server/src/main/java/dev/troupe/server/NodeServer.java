@@ -273,7 +273,7 @@ public final class NodeServer {
 
     private static ApiServerSettings settings(Config config, NodeConfig node) {
         String shared = config.getString("troupe.cluster.shared-address");
-        return ApiServerSettings.from(config).advertising(shared.isEmpty() ? node.address() : shared);
+        return ApiServerSettings.from(config, shared.isEmpty() ? node.address() : shared);
     }
 
     /** The users of the file in the settings, if any. */

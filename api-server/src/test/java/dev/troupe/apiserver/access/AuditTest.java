@@ -9,7 +9,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.codec.ProtobufEncoder;
 import dev.troupe.apiserver.FakeRuntime;
 import dev.troupe.apiserver.ServerFixture;
-import dev.troupe.apiserver.audit.AuditSettings;
 import dev.troupe.apiserver.audit.AuditSettings.Mode;
 import dev.troupe.apiserver.node.SpdyRuntime;
 import dev.troupe.apiserver.node.Upgrades;
@@ -27,11 +26,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,8 +54,8 @@ final class AuditTest {
         Audited(Mode mode, String policy, InstantSource clock, Path log) throws Exception {
             Path file = directory.resolve("policy.yaml");
             Files.writeString(file, "apiVersion: audit.k8s.io/v1\nkind: Policy\n" + policy);
-            AuditSettings audit = new AuditSettings(Optional.of(file), log, mode, 1 << 20, 0, Duration.ZERO, 1 << 20);
-            server = new ServerFixture(clock, settings -> settings.auditing(audit));
+            String name = mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            server = new ServerFixture(clock, ServerFixture.withAudit(file, log, "max-size = 1 MiB, mode = " + name));
             client = server.client(null);
         }
 

@@ -36,7 +36,8 @@ final class PodSecurityTest {
     @BeforeAll
     static void start() throws Exception {
         server = new ServerFixture(
-                InstantSource.system(), settings -> settings.admitting(new AdmissionSettings(2, true)));
+                InstantSource.system(),
+                ServerFixture.with("default-toleration-seconds = 2, always-pull-images = true"));
     }
 
     @AfterAll

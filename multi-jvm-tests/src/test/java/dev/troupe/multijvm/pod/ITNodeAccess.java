@@ -118,7 +118,10 @@ class ITNodeAccess {
                     ReversingCipher.INSTANCE,
                     InstantSource.system());
             ApiServer server = ApiServer.start(
-                            ApiServerSettings.from(ConfigFactory.load()).at("127.0.0.1", 0), ports)
+                            ApiServerSettings.from(
+                                    ConfigFactory.parseString("troupe.api { host = 127.0.0.1, port = 0 }")
+                                            .withFallback(ConfigFactory.load())),
+                            ports)
                     .toCompletableFuture()
                     .join();
             Path kubeconfig = directory.resolve("kubeconfig");
