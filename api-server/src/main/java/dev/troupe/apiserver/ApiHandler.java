@@ -114,39 +114,40 @@ final class ApiHandler {
 
     /** Answers a request; must be called on the event loop of its connection. */
     void handle(HttpServerRequest request) {
-        RequestContext exchange = new RequestContext(request, Vertx.currentContext(), Query.parse(request.query()));
+        RequestContext requestContext =
+                new RequestContext(request, Vertx.currentContext(), Query.parse(request.query()));
         try {
             if (WebPage.covers(request.path())) {
-                WebPage.serve(exchange);
+                WebPage.serve(requestContext);
             } else {
-                serve(exchange);
+                serve(requestContext);
             }
         } catch (RuntimeException e) {
-            exchange.fail(e);
+            requestContext.fail(e);
         }
     }
 
-    private void serve(RequestContext exchange) {
-        HttpServerRequest request = exchange.request();
+    private void serve(RequestContext requestContext) {
+        HttpServerRequest request = requestContext.request();
         String path = request.path();
         if (path == null || path.isEmpty() || path.charAt(0) != '/') {
             throw ApiException.badRequest("the request has no path");
         }
         HttpMethod method = UpgradablePosts.method(request);
-        RequestInfo info = RequestInfo.of(method, path, exchange.query());
-        metrics.follow(exchange, info, method);
+        RequestInfo info = RequestInfo.of(method, path, requestContext.query());
+        metrics.follow(requestContext, info, method);
         if (auditor != null) {
-            exchange.follow(auditor.follow(exchange, info.selecting(exchange.query())));
+            requestContext.follow(auditor.follow(requestContext, info.selecting(requestContext.query())));
         }
-        authenticate(exchange, user -> {
-            RequestTraces.follow(exchange, info, method, user);
-            exchange.audit().received(user, () -> serve(exchange, info, method, user));
+        authenticate(requestContext, user -> {
+            RequestTraces.follow(requestContext, info, method, user);
+            requestContext.audit().received(user, () -> serve(requestContext, info, method, user));
         });
     }
 
     /** The first token with a new key of its issuer waits until the key is fetched. */
-    private void authenticate(RequestContext exchange, Consumer<UserInfo> next) {
-        HttpServerRequest request = exchange.request();
+    private void authenticate(RequestContext requestContext, Consumer<UserInfo> next) {
+        HttpServerRequest request = requestContext.request();
         UserInfo user;
         try {
             user = authenticator.authenticate(request);
@@ -156,12 +157,12 @@ final class ApiHandler {
                 throw refusal;
             }
             request.pause();
-            key.whenComplete((fetched, failure) -> EventLoop.run(exchange.context(), () -> {
+            key.whenComplete((fetched, failure) -> EventLoop.run(requestContext.context(), () -> {
                 request.resume();
                 try {
                     next.accept(authenticator.authenticate(request));
                 } catch (RuntimeException e) {
-                    exchange.fail(e);
+                    requestContext.fail(e);
                 }
             }));
             return;
@@ -170,137 +171,153 @@ final class ApiHandler {
     }
 
     /** @param user the authenticated one */
-    private void serve(RequestContext exchange, RequestInfo info, HttpMethod method, UserInfo user) {
-        HttpServerRequest request = exchange.request();
-        UserInfo caller =
-                exchange.audit().actsAs(impersonation.caller(user, request.headers(), info, exchange.query()));
+    private void serve(RequestContext requestContext, RequestInfo info, HttpMethod method, UserInfo user) {
+        HttpServerRequest request = requestContext.request();
+        UserInfo caller = requestContext
+                .audit()
+                .actsAs(impersonation.caller(user, request.headers(), info, requestContext.query()));
         if (!caller.user().equals(Authenticator.ANONYMOUS.user())) {
             connections.known(request.connection());
         }
-        RequestTimeout.check(info, exchange.query());
-        flows.enter(exchange, info, caller, () -> serveInTurn(exchange, info, method, caller));
+        RequestTimeout.check(info, requestContext.query());
+        flows.enter(requestContext, info, caller, () -> serveInTurn(requestContext, info, method, caller));
     }
 
-    private void serveInTurn(RequestContext exchange, RequestInfo info, HttpMethod method, UserInfo caller) {
-        HttpServerRequest request = exchange.request();
-        RequestInfo asked = info.selecting(exchange.query());
-        exchange.audit().authorized(() -> authorizer.refusal(caller, asked, exchange.query()));
-        authorizer.check(caller, asked, exchange.query());
-        if (aggregator.pass(exchange, info, caller)) {
+    private void serveInTurn(RequestContext requestContext, RequestInfo info, HttpMethod method, UserInfo caller) {
+        HttpServerRequest request = requestContext.request();
+        RequestInfo asked = info.selecting(requestContext.query());
+        requestContext.audit().authorized(() -> authorizer.refusal(caller, asked, requestContext.query()));
+        authorizer.check(caller, asked, requestContext.query());
+        if (aggregator.pass(requestContext, info, caller)) {
             return;
         }
         if (!info.resourceRequest()) {
-            serveOther(info, exchange, caller);
+            serveOther(info, requestContext, caller);
             return;
         }
         ServedResource resource = resources.find(info);
         if (resource != null) {
-            serveResource(exchange, info, method, caller, resource);
+            serveResource(requestContext, info, method, caller, resource);
             return;
         }
         request.pause();
         resources
                 .findNew(info)
-                .whenComplete((found, failure) -> EventLoop.run(exchange.context(), () -> {
+                .whenComplete((found, failure) -> EventLoop.run(requestContext.context(), () -> {
                     request.resume();
                     try {
                         if (found == null) {
                             throw ApiException.noSuchPath();
                         }
-                        serveResource(exchange, info, method, caller, found);
+                        serveResource(requestContext, info, method, caller, found);
                     } catch (RuntimeException e) {
-                        exchange.fail(e);
+                        requestContext.fail(e);
                     }
                 }));
     }
 
     private void serveResource(
-            RequestContext exchange, RequestInfo info, HttpMethod method, UserInfo caller, ServedResource resource) {
-        HttpServerRequest request = exchange.request();
-        ObjectWarnings.ofKind(resource.kind()).forEach(exchange::warn);
+            RequestContext requestContext,
+            RequestInfo info,
+            HttpMethod method,
+            UserInfo caller,
+            ServedResource resource) {
+        HttpServerRequest request = requestContext.request();
+        ObjectWarnings.ofKind(resource.kind()).forEach(requestContext::warn);
         CustomVersions custom = resource.kind().custom();
         String deprecation = custom == null ? "" : custom.deprecation(resource.version());
         if (!deprecation.isEmpty()) {
-            exchange.warn(deprecation);
+            requestContext.warn(deprecation);
         }
         Verb verb = verbs.find(info, resource);
         if (!verb.readsBody()) {
             request.pause();
-            verb.serve(apiRequest(exchange, info, resource, caller, new byte[0]), exchange);
+            verb.serve(apiRequest(requestContext, info, resource, caller, new byte[0]), requestContext);
         } else if (method == HttpMethod.GET) {
-            verb.serve(apiRequest(exchange, info, resource, caller, new byte[0]), exchange);
+            verb.serve(apiRequest(requestContext, info, resource, caller, new byte[0]), requestContext);
         } else {
-            withBody(exchange, info, resource, caller, verb);
+            withBody(requestContext, info, resource, caller, verb);
         }
     }
 
     private void withBody(
-            RequestContext exchange, RequestInfo info, ServedResource resource, UserInfo caller, Verb verb) {
-        RequestBody.read(exchange.request(), maxBodyBytes, exchange.turn()).whenComplete((body, failure) -> {
-            if (failure != null) {
-                exchange.fail(failure);
-                return;
-            }
-            ApiRequest request = apiRequest(exchange, info, resource, caller, body);
-            exchange.audit().body(body, request.headers().contentType(), resource.kind(), resource.schema());
-            if (body.length > LARGE_BODY_BYTES || resource.conversion().isSlow()) {
-                workers.execute(() -> serveSafely(verb, request, exchange));
-            } else {
-                serveSafely(verb, request, exchange);
-            }
-        });
+            RequestContext requestContext, RequestInfo info, ServedResource resource, UserInfo caller, Verb verb) {
+        RequestBody.read(requestContext.request(), maxBodyBytes, requestContext.turn())
+                .whenComplete((body, failure) -> {
+                    if (failure != null) {
+                        requestContext.fail(failure);
+                        return;
+                    }
+                    ApiRequest request = apiRequest(requestContext, info, resource, caller, body);
+                    requestContext
+                            .audit()
+                            .body(body, request.headers().contentType(), resource.kind(), resource.schema());
+                    if (body.length > LARGE_BODY_BYTES || resource.conversion().isSlow()) {
+                        workers.execute(() -> serveSafely(verb, request, requestContext));
+                    } else {
+                        serveSafely(verb, request, requestContext);
+                    }
+                });
     }
 
-    private static void serveSafely(Verb verb, ApiRequest request, RequestContext exchange) {
+    private static void serveSafely(Verb verb, ApiRequest request, RequestContext requestContext) {
         try {
-            verb.serve(request, exchange);
+            verb.serve(request, requestContext);
         } catch (RuntimeException e) {
-            exchange.fail(e);
+            requestContext.fail(e);
         }
     }
 
-    private void serveOther(RequestInfo info, RequestContext exchange, UserInfo caller) {
+    private void serveOther(RequestInfo info, RequestContext requestContext, UserInfo caller) {
         if (info.isPostTo(JoinRequest.PATH)) {
-            joins.serve(exchange, caller);
+            joins.serve(requestContext, caller);
             return;
         }
         if (!GatewayPaths.node(info.path()).isEmpty()) {
-            gateway.serve(info, exchange, caller);
+            gateway.serve(info, requestContext, caller);
             return;
         }
         if (HistoryPaths.covers(info.path())) {
-            history.serve(info, exchange, caller);
+            history.serve(info, requestContext, caller);
             return;
         }
         if (!info.verb().equals("get") && !info.verb().equals("head")) {
             throw ApiException.methodNotAllowed("the server does not allow this method on the requested resource");
         }
         if (info.path().equals("/metrics")) {
-            exchange.send(CompletableFuture.supplyAsync(
-                    () -> MetricsAnswer.ofControlNode(exchange, flows.metrics()), workers));
+            requestContext.send(CompletableFuture.supplyAsync(
+                    () -> MetricsAnswer.ofControlNode(requestContext, flows.metrics()), workers));
             return;
         }
         ObjectNode remote = info.path().startsWith("/apis/") ? remoteGroups.group(info.path()) : null;
         if (remote != null
                 && resources.listed().versions(Json.text(remote, "name")).isEmpty()) {
-            exchange.send(Answer.json(200, remote));
+            requestContext.send(Answer.json(200, remote));
             return;
         }
         if (SLOW_PATHS.stream().anyMatch(info.path()::startsWith)) {
-            exchange.send(CompletableFuture.supplyAsync(() -> paths.answer(info.path(), exchange), workers));
+            requestContext.send(
+                    CompletableFuture.supplyAsync(() -> paths.answer(info.path(), requestContext), workers));
         } else {
-            exchange.send(paths.answer(info.path(), exchange));
+            requestContext.send(paths.answer(info.path(), requestContext));
         }
     }
 
     private static ApiRequest apiRequest(
-            RequestContext exchange, RequestInfo info, ServedResource resource, UserInfo caller, byte[] body) {
-        HttpServerRequest request = exchange.request();
+            RequestContext requestContext, RequestInfo info, ServedResource resource, UserInfo caller, byte[] body) {
+        HttpServerRequest request = requestContext.request();
         ApiRequest.Headers headers = new ApiRequest.Headers(
                 request.getHeader(HttpHeaders.ACCEPT),
                 request.getHeader(HttpHeaders.CONTENT_TYPE),
                 request.getHeader(HttpHeaders.USER_AGENT));
         return new ApiRequest(
-                info, resource, exchange.query(), caller, headers, exchange.origin(), body, exchange::warnOfBody);
+                info,
+                resource,
+                requestContext.query(),
+                caller,
+                headers,
+                requestContext.origin(),
+                body,
+                requestContext::warnOfBody);
     }
 }

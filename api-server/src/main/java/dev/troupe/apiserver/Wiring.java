@@ -75,7 +75,7 @@ final class Wiring {
     private final ApiServerPorts ports;
     private final Authorizer authorizer;
     private final ResourceRegistry resources;
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final VerbTable verbs = new VerbTable();
     private final NonResourceRoutes paths;
     private final NodeGateway gateway;
@@ -102,7 +102,7 @@ final class Wiring {
                 ports.hooks(),
                 new TimeLimit(ports.clock(), true),
                 annotations);
-        this.services = new VerbDependencies(
+        this.dependencies = new VerbDependencies(
                 new NodeRestriction(admission, ports.feed(), ports.admission(), ports.roles()),
                 ports.feed(),
                 ports.history(),
@@ -132,9 +132,9 @@ final class Wiring {
         addStreams(vertx, clients, admission.connections());
         this.metrics = clients.metrics(ports.nodes(), ports.feed());
         for (KindDefinition kind : List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods())) {
-            verbs.putUnstored(kind.resource(), new MetricsVerb(services, metrics, kind));
+            verbs.putUnstored(kind.resource(), new MetricsVerb(dependencies, metrics, kind));
         }
-        verbs.putUnstored(ComponentStatusVerb.kind().resource(), new ComponentStatusVerb(services, ports.checks()));
+        verbs.putUnstored(ComponentStatusVerb.kind().resource(), new ComponentStatusVerb(dependencies, ports.checks()));
         for (Review review : reviews) {
             verbs.putUnstored(review.kind().resource(), new ReviewVerb(review));
         }
@@ -153,33 +153,33 @@ final class Wiring {
     }
 
     private void addObjects() {
-        ListVerb lists = new ListVerb(services);
+        ListVerb lists = new ListVerb(dependencies);
         WatchSettings watches =
                 new WatchSettings(settings.bookmarkSeconds(), settings.minWatchSeconds(), settings.watchQueueEvents());
-        verbs.put("", "get", new GetVerb(services))
+        verbs.put("", "get", new GetVerb(dependencies))
                 .put("", "list", lists)
-                .put("", "watch", new WatchVerb(services, watches))
-                .put("", "create", new CreateVerb(services))
-                .put("", "update", new UpdateVerb(services, authorizer))
-                .put("", "patch", new PatchVerb(services, authorizer))
-                .put("", "delete", new DeleteVerb(services))
-                .put("", "deletecollection", new DeleteCollectionVerb(services, lists));
+                .put("", "watch", new WatchVerb(dependencies, watches))
+                .put("", "create", new CreateVerb(dependencies))
+                .put("", "update", new UpdateVerb(dependencies, authorizer))
+                .put("", "patch", new PatchVerb(dependencies, authorizer))
+                .put("", "delete", new DeleteVerb(dependencies))
+                .put("", "deletecollection", new DeleteCollectionVerb(dependencies, lists));
     }
 
     private void addSubresources() {
         for (String part : List.of("status", "approval", "ephemeralcontainers", "resize")) {
-            verbs.put(part, "get", new GetVerb(services))
-                    .put(part, "update", new UpdateVerb(services, authorizer))
-                    .put(part, "patch", new PatchVerb(services, authorizer));
+            verbs.put(part, "get", new GetVerb(dependencies))
+                    .put(part, "update", new UpdateVerb(dependencies, authorizer))
+                    .put(part, "patch", new PatchVerb(dependencies, authorizer));
         }
         for (String verb : List.of("get", "update", "patch")) {
-            verbs.put("scale", verb, new ScaleVerb(services));
+            verbs.put("scale", verb, new ScaleVerb(dependencies));
         }
-        verbs.put("finalize", "update", new UpdateVerb(services, authorizer));
-        verbs.put("token", "create", new TokenVerb(services));
-        verbs.put("binding", "create", BindingVerb.binding(services));
-        verbs.put("eviction", "create", BindingVerb.eviction(services));
-        verbs.putUnstored("bindings", BindingVerb.binding(services));
+        verbs.put("finalize", "update", new UpdateVerb(dependencies, authorizer));
+        verbs.put("token", "create", new TokenVerb(dependencies));
+        verbs.put("binding", "create", BindingVerb.binding(dependencies));
+        verbs.put("eviction", "create", BindingVerb.eviction(dependencies));
+        verbs.putUnstored("bindings", BindingVerb.binding(dependencies));
     }
 
     private void addStreams(Vertx vertx, NodeClients clients, ConnectAdmission admission) {
@@ -196,8 +196,8 @@ final class Wiring {
                 new ProxyVerb(
                         new ProxyTargets(ports.feed()),
                         authorizer,
-                        new ReverseProxy(vertx, ProxyVerb.PATIENCE),
-                        clients.relay(ProxyVerb.PATIENCE)));
+                        new ReverseProxy(vertx, ProxyVerb.PROXY_SETTINGS),
+                        clients.relay(ProxyVerb.PROXY_SETTINGS)));
         for (String verb : List.of("get", "create", "update", "patch", "delete")) {
             verbs.put(RequestInfo.PROXY, verb, proxy);
         }
@@ -226,10 +226,15 @@ final class Wiring {
                 aggregator,
                 remoteGroups,
                 new HistoryHandler(
-                        ports.history(), authorizer, ports.feed(), ports.kinds(), ports.clock(), services.workers()),
-                new JoinEndpoint(ports.admission(), services.workers()),
+                        ports.history(),
+                        authorizer,
+                        ports.feed(),
+                        ports.kinds(),
+                        ports.clock(),
+                        dependencies.workers()),
+                new JoinEndpoint(ports.admission(), dependencies.workers()),
                 gateway,
-                services.workers(),
+                dependencies.workers(),
                 settings.maxBodyBytes(),
                 connections,
                 flows,

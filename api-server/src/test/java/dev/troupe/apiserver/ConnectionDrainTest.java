@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The connections to an address that moves to another node. */
 final class ConnectionDrainTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
-    @Timeout(value = PATIENCE_SECONDS * 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = TIMEOUT_SECONDS * 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
     @Tag("thorough")
@@ -58,9 +58,9 @@ final class ConnectionDrainTest {
             // Busy machines need some seconds for a response.
             await().during(Duration.ofMillis(1500)).until(() -> !write.isDone());
             goOn.countDown();
-            assertThat(write.get(PATIENCE_SECONDS, TimeUnit.SECONDS).statusCode())
+            assertThat(write.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).statusCode())
                     .isEqualTo(201);
-            drained.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            drained.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             readToItsEnd(watch);
             assertThat(client.send(server.request(MAPS + "/slow").build(), BodyHandlers.discarding())
                             .statusCode())
@@ -79,7 +79,7 @@ final class ConnectionDrainTest {
 
     private static void pass(CountDownLatch latch) {
         try {
-            assertThat(latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 final class FuzzTest {
     private static final int REQUESTS = Integer.getInteger("troupe.fuzz.requests", 4000);
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final List<String> METHODS =
             List.of("GET", "GET", "GET", "POST", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");
@@ -279,7 +279,7 @@ final class FuzzTest {
         String body = pick(random, BODIES);
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create("https://127.0.0.1:" + server.server.port() + target.replace("ü", "%C3%BC")))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Content-Type", type)
                 .method(method, BodyPublishers.ofString(body));
         if (random.nextInt(4) == 0) {

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** A pod that asks for a name all the time, on a node that has no neighbour to answer for it. */
 public final class DnsClientPod {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String POD = """
             apiVersion: v1
             kind: Pod
@@ -58,12 +58,12 @@ public final class DnsClientPod {
 
         // Only the new JVM knows this name.
         kubectl.run("create", "service", "clusterip", "afterwards", "--tcp=80");
-        await().atMost(PATIENCE).until(() -> standIns(cluster).equals(List.of("sh")));
+        await().atMost(TIMEOUT).until(() -> standIns(cluster).equals(List.of("sh")));
         pod.askFor("afterwards.kept.svc.cluster.local");
         pod.awaitAnswers();
 
         node.crash();
-        await().atMost(PATIENCE).until(() -> !node.isRunning());
+        await().atMost(TIMEOUT).until(() -> !node.isRunning());
         pod.awaitAnswers();
         assertThat(standIns(cluster)).containsExactly("java");
         assertThat(pod.results()).containsOnly("ok");
@@ -96,6 +96,6 @@ public final class DnsClientPod {
 
     private void awaitAnswers() throws IOException {
         int before = results().size();
-        await().atMost(PATIENCE).until(() -> results().size() >= before + 25);
+        await().atMost(TIMEOUT).until(() -> results().size() >= before + 25);
     }
 }

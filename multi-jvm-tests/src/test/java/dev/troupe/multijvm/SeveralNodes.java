@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Common functions for tests of clusters with several nodes. */
 public final class SeveralNodes {
     /** Longer than a cluster needs to recover. */
-    public static final Duration PATIENCE = Duration.ofSeconds(90);
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private SeveralNodes() {}
 
@@ -30,7 +30,7 @@ public final class SeveralNodes {
 
     private static ConditionFactory waiting(String what, PollPace pace) {
         return await(what)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(pace)
                 .ignoreExceptions();

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 
 /** A watch as a client sees it: the events received so far. */
 public final class Watching implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
     private final InputStream stream;
@@ -94,7 +94,7 @@ public final class Watching implements AutoCloseable {
     /** Waits for an event and returns it. */
     public Event await(String what, Predicate<Event> condition) {
         Awaitility.await(what)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(LOOK_EVERY)
                 .until(() -> events.stream().anyMatch(condition));
@@ -104,7 +104,7 @@ public final class Watching implements AutoCloseable {
     /** Waits until exactly these have arrived, each as type and name, without bookmarks. */
     public void awaitBriefs(String... expected) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(LOOK_EVERY)
                 .untilAsserted(() -> assertThat(briefs()).containsExactly(expected));
@@ -112,7 +112,7 @@ public final class Watching implements AutoCloseable {
 
     public void awaitEnd() {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(LOOK_EVERY)
                 .until(() -> ended);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One test's own namespace in the shared cluster, with common steps of tests. It is deleted when the test ends. */
 public final class Workspace implements ExtensionContext.Store.CloseableResource, AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
     private final Api api;
@@ -34,7 +34,7 @@ public final class Workspace implements ExtensionContext.Store.CloseableResource
         assertThat(made.code()).as(made.body()).isEqualTo(201);
         Workspace workspace =
                 new Workspace(api, Kubectl.of(cluster.kubeconfig()).in(namespace), namespace);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(LOOK_EVERY)
                 .until(() -> workspace.get("serviceaccounts/default").code() == 200);
         return workspace;
@@ -93,7 +93,7 @@ public final class Workspace implements ExtensionContext.Store.CloseableResource
 
     /** Waits until the object of the core group fulfils the condition, and returns it. */
     public JsonNode awaitObject(String resource, Predicate<JsonNode> condition) {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .pollInterval(LOOK_EVERY)
                 .pollDelay(Duration.ZERO)
                 .until(() -> get(resource).json(), condition);
@@ -118,12 +118,12 @@ public final class Workspace implements ExtensionContext.Store.CloseableResource
 
     public void awaitTrue(Callable<Boolean> condition) {
         PollPace pace = new PollPace();
-        await().atMost(PATIENCE).pollInterval(pace).pollDelay(Duration.ZERO).until(pace.of(condition));
+        await().atMost(TIMEOUT).pollInterval(pace).pollDelay(Duration.ZERO).until(pace.of(condition));
     }
 
     /** Waits for an event about the object whose message contains this text, and returns the event. */
     public JsonNode awaitEvent(String name, String reason, String messagePart) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(LOOK_EVERY)
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> assertThat(events(name))
@@ -168,7 +168,7 @@ public final class Workspace implements ExtensionContext.Store.CloseableResource
             check.accept(kubectl.attempt("", command).out());
             return true;
         });
-        await().atMost(PATIENCE).pollInterval(pace).pollDelay(Duration.ZERO).untilAsserted(checked::call);
+        await().atMost(TIMEOUT).pollInterval(pace).pollDelay(Duration.ZERO).untilAsserted(checked::call);
     }
 
     /** Waits until a web server listens in the pod's first container. */

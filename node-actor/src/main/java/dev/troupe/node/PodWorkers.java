@@ -49,10 +49,10 @@ final class PodWorkers {
      *
      * @param fresh whether the runtime is known to have nothing of the pod
      */
-    ActorRef<PodWorker.Command> spawn(PodWorkerDependencies services, String uid, boolean fresh) {
+    ActorRef<PodWorker.Command> spawn(PodWorkerDependencies dependencies, String uid, boolean fresh) {
         spawned++;
         ActorRef<PodWorker.Command> worker =
-                context.spawn(PodWorker.create(services, uid, fresh, reports), "pod-" + uid + "-" + spawned);
+                context.spawn(PodWorker.create(dependencies, uid, fresh, reports), "pod-" + uid + "-" + spawned);
         context.watch(worker);
         running.put(uid, worker);
         if (held != null) {

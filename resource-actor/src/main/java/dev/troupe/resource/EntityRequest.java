@@ -35,7 +35,7 @@ final class EntityRequest {
      * How long a request waits here for the lease of the object's node. Busy machines renew their leases late, and
      * clients retry only a few times. After this time the client receives a 503 response.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration LEASE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -150,7 +150,7 @@ final class EntityRequest {
 
     private boolean mayWaitForLease() {
         Instant then = clock.instant().plus(PAUSE);
-        return then.isBefore(began.plus(PATIENCE)) && then.isBefore(deadline);
+        return then.isBefore(began.plus(LEASE_TIMEOUT)) && then.isBefore(deadline);
     }
 
     private static ApiException unanswered(Throwable failure) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class EntityRequestTest {
     private static final ActorTestKit KIT = ActorTestKit.create();
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Reply ANSWER = new ObjectCommand.Refused(new byte[0]);
 
     private static final ResourceKey KEY = new ResourceKey("pods", "a", "b");
@@ -55,15 +55,15 @@ class EntityRequestTest {
         ObjectNode pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
         pod.putObject("metadata").put("name", KEY.name());
         WriteOptions options = new WriteOptions(
-                new UserInfo("alice", List.of()), false, "test", false, FieldValidation.STRICT, now.plus(PATIENCE));
+                new UserInfo("alice", List.of()), false, "test", false, FieldValidation.STRICT, now.plus(TIMEOUT));
         WriteRequest.PatchType type = messages == 1 ? WriteRequest.PatchType.JSON : WriteRequest.PatchType.MERGE;
-        CompletionStage<Reply> result = start(new WriteRequest.Patch(KEY, "", type, new byte[0], options), PATIENCE);
+        CompletionStage<Reply> result = start(new WriteRequest.Patch(KEY, "", type, new byte[0], options), TIMEOUT);
         ObjectCommand.Write write = (ObjectCommand.Write)
                 region.receiveSeveralMessages(messages).getFirst().message();
         WriteResponse response = new WriteResponse(StoredObject.of(KEY, pod), WriteResponse.Outcome.CREATED, List.of());
         executed.add(write.id(), response, now);
         write.replyTo().tell(new ObjectCommand.Answered(response));
-        assertThat(result).succeedsWithin(PATIENCE);
+        assertThat(result).succeedsWithin(TIMEOUT);
         return write;
     }
 
@@ -83,28 +83,28 @@ class EntityRequestTest {
 
     @Test
     void isSentAgainAndStillAcceptsTheFirstAnswer() {
-        CompletionStage<Reply> result = read(PATIENCE);
+        CompletionStage<Reply> result = read(TIMEOUT);
         ActorRef<Reply> first = nextSender();
         nextSender();
         first.tell(ANSWER);
-        assertThat(result).succeedsWithin(PATIENCE).isSameAs(ANSWER);
+        assertThat(result).succeedsWithin(TIMEOUT).isSameAs(ANSWER);
     }
 
     @Test
     void waitsTwoSecondsForTheLeaseOfTheEntitysNode() {
-        CompletionStage<Reply> result = read(PATIENCE);
+        CompletionStage<Reply> result = read(TIMEOUT);
         nextSender().tell(new ObjectCommand.Unsure());
         ActorRef<Reply> second = nextSender();
         assertThat(result).isNotDone();
         now = now.plusSeconds(2);
         second.tell(new ObjectCommand.Unsure());
-        assertThat(result).succeedsWithin(PATIENCE).isInstanceOf(ObjectCommand.Unsure.class);
+        assertThat(result).succeedsWithin(TIMEOUT).isInstanceOf(ObjectCommand.Unsure.class);
     }
 
     @Test
     void failsAtItsDeadline() {
         assertThat(read(Duration.ZERO))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("did not answer in time");
     }

@@ -96,7 +96,7 @@ record ControlCertificates(
         Pki pki = open().pki();
         updateKubeconfigs(pki, certificate -> RotationDeadline.isDue(certificate, clock.instant()));
         Path folder = node.pki().resolveSibling("");
-        Pki.alone(node.pki(), () -> shared.renew(folder, pki.authority(), clock.instant()));
+        Pki.withLock(node.pki(), () -> shared.renew(folder, pki.authority(), clock.instant()));
         Instant end = pki.authority().self().certificate().getNotAfter().toInstant();
         if (end.isBefore(clock.instant().plus(CA_WARNING))) {
             LOG.warn("the cluster's CA expires on {}, and nothing renews it: the cluster stops working then", end);
@@ -121,7 +121,7 @@ record ControlCertificates(
 
     private void updateKubeconfigs(Pki pki, Predicate<X509Certificate> isDue) throws IOException {
         Path folder = node.pki().resolveSibling("");
-        Pki.alone(node.pki(), () -> {
+        Pki.withLock(node.pki(), () -> {
             for (String name : KUBECONFIGS) {
                 Path kubeconfig = folder.resolve(name);
                 if (Files.exists(kubeconfig) && Kubeconfig.renew(kubeconfig, pki, isDue)) {

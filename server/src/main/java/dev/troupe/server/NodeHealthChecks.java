@@ -32,14 +32,14 @@ final class NodeHealthChecks {
             Persistence persistence,
             ObjectClient objects,
             NodeLease lease,
-            NodeRuntime worker,
+            NodeRuntime nodeRuntime,
             NodeAgentHandle agent,
             ClusterSingletons services) {
         Map<String, Supplier<Optional<String>>> always = new LinkedHashMap<>();
         always.put(
                 "database",
                 () -> persistence.databaseReachable() ? Optional.empty() : Optional.of("the database does not answer"));
-        always.put("container-runtime", worker::runtimeTrouble);
+        always.put("container-runtime", nodeRuntime::runtimeTrouble);
         always.put("node-agent", agent::trouble);
         Map<String, Supplier<Optional<String>>> readiness = new LinkedHashMap<>();
         readiness.put(

@@ -161,9 +161,9 @@ public final class NodeServer {
                 ClusterSingletons.start(system, config, entities, context.join(), kinds, quotas, control, own.pki());
         createDefaults(objects, feed, ranges, joining, access, clock);
         member.admitOthers();
-        NodeRuntime worker = StartStep.await(starting);
-        KubeletServer endpoint = worker.startEndpoint(own.link(), control.reviews(node), feed, clock);
-        NodeAgentHandle agent = startAgent(system, worker, access, node, context.join(), lease);
+        NodeRuntime nodeRuntime = StartStep.await(starting);
+        KubeletServer endpoint = nodeRuntime.startEndpoint(own.link(), control.reviews(node), feed, clock);
+        NodeAgentHandle agent = startAgent(system, nodeRuntime, access, node, context.join(), lease);
         ApiServerPorts ports = new ApiServerPorts(
                 kinds,
                 own.pki(),
@@ -174,11 +174,11 @@ public final class NodeServer {
                 control.roles(),
                 hooks,
                 persistence.history(),
-                worker.access(feed),
+                nodeRuntime.access(feed),
                 own.link(),
                 joining.admission(own.pki(), objects, feed, events, clock),
                 leases,
-                NodeHealthChecks.of(persistence, objects, lease, worker, agent, services),
+                NodeHealthChecks.of(persistence, objects, lease, nodeRuntime, agent, services),
                 control.cipher(),
                 clock);
         ApiServer api = serve(system, settings(config, node), ports, metrics);
@@ -294,7 +294,7 @@ public final class NodeServer {
     /** What the agent of this node writes passes admission, as what workers' agents write does. */
     private static NodeAgentHandle startAgent(
             ActorSystem<?> system,
-            NodeRuntime worker,
+            NodeRuntime nodeRuntime,
             ComponentAuthorizer access,
             NodeConfig node,
             Controller.Context parts,
@@ -302,7 +302,7 @@ public final class NodeServer {
             throws Exception {
         ObjectClient objects = access.checkAs(UserInfo.node(node.name()), parts.objects(), parts.events());
         return StartStep.run(
-                () -> worker.startAgent(system, objects, parts.feed(), parts.events(), lease, parts.clock()));
+                () -> nodeRuntime.startAgent(system, objects, parts.feed(), parts.events(), lease, parts.clock()));
     }
 
     /** What controllers write passes admission, as what clients write does. */

@@ -82,19 +82,19 @@ public final class WorkerServer {
         ControlPlaneClient control = ControlPlaneClient.connect(node.name(), servers, tls);
         RemoteFeed feed = control.feed();
 
-        NodeRuntime worker = NodeRuntime.start(node, config);
+        NodeRuntime nodeRuntime = NodeRuntime.start(node, config);
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "troupe",
                 config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));
         NodeTrust link = new NodeTrust(node.name(), certificates, authority, NodeAccessSettings.from(config));
         KubeletServer endpoint =
-                worker.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
+                nodeRuntime.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
         stopWith(system, endpoint, renewals, control);
         new CertificateRenewal(node.name(), certificates, authority, control).keep(system, clock);
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
-        NodeAgentHandle agent = StartStep.run(
-                () -> worker.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));
+        NodeAgentHandle agent = StartStep.run(() ->
+                nodeRuntime.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));
         LOG.info("{} is a worker of the control nodes {}", node.name(), config.getStringList("troupe.worker.servers"));
         ReadyFile.writeWhenReady(node, feed, agent);
         return new WorkerServer(system);

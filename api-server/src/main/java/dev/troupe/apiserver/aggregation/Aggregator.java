@@ -140,7 +140,7 @@ public final class Aggregator {
     }
 
     /** Passes an authorized request on if it belongs to another API server; otherwise returns false. */
-    public boolean pass(RequestContext exchange, RequestInfo info, UserInfo caller) {
+    public boolean pass(RequestContext requestContext, RequestInfo info, UserInfo caller) {
         if (entries.isEmpty()) {
             return false;
         }
@@ -153,24 +153,24 @@ public final class Aggregator {
             if (isOwn(entry.api())) {
                 return false;
             }
-            exchange.send(unavailable("service unavailable"));
+            requestContext.send(unavailable("service unavailable"));
             return true;
         }
         List<Backend> backends;
         try {
             backends = backends(entry.api());
         } catch (ApiException noPods) {
-            exchange.send(unavailable("service unavailable"));
+            requestContext.send(unavailable("service unavailable"));
             return true;
         }
-        HttpServerRequest http = exchange.request();
+        HttpServerRequest http = requestContext.request();
         http.pause();
-        exchange.audit().passedOn();
+        requestContext.audit().passedOn();
         if (info.mayLast()) {
-            exchange.turn().over();
+            requestContext.turn().over();
         } else {
-            exchange.turn().answered(); // the other server works on it
-            http.response().endHandler(ended -> exchange.turn().over());
+            requestContext.turn().answered(); // the other server works on it
+            http.response().endHandler(ended -> requestContext.turn().over());
         }
         MultiMap headers = ForwardedHeaders.of(http).set("Host", entry.api().host());
         RemoteUser.set(headers, caller);
@@ -184,7 +184,7 @@ public final class Aggregator {
                                 headers,
                                 backends,
                                 answered -> ForeignPages.confine(http, answered),
-                                failure -> exchange.send(unavailable(
+                                failure -> requestContext.send(unavailable(
                                         "error trying to reach service: " + Failures.text(failure.cause())))));
         return true;
     }

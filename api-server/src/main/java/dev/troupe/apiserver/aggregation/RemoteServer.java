@@ -22,7 +22,7 @@ import java.util.List;
 
 /** The connections to an aggregated API server, with its own trusted certificates. */
 final class RemoteServer {
-    private static final ProxySettings PATIENCE =
+    private static final ProxySettings PROXY_SETTINGS =
             new ProxySettings(Duration.ofSeconds(5), Duration.ofMinutes(10), Duration.ofSeconds(60), 1_000);
 
     private static final int CHECK_MILLIS = 5_000;
@@ -39,7 +39,7 @@ final class RemoteServer {
     RemoteServer(Vertx vertx, RemoteApi api, FrontProxy identity, boolean nativeTls) {
         this.api = api;
         this.identity = identity;
-        this.proxy = new ReverseProxy(vertx, PATIENCE, options -> secure(options, nativeTls), api.host());
+        this.proxy = new ReverseProxy(vertx, PROXY_SETTINGS, options -> secure(options, nativeTls), api.host());
         HttpClientOptions options = new HttpClientOptions().setConnectTimeout(CHECK_MILLIS);
         secure(options, nativeTls);
         this.client = vertx.createHttpClient(options);

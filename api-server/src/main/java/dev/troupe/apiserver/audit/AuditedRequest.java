@@ -30,7 +30,7 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
     private static final Result CLOSED_EARLY = new Result(200, "Connection closed early", NOTHING);
 
     private final Auditor auditor;
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final RequestInfo info;
     private final String id;
     private final boolean lasting;
@@ -51,9 +51,14 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
 
     /** @param lasting whether the response is a stream */
     AuditedRequest(
-            Auditor auditor, RequestContext exchange, RequestInfo info, String id, UserInfo nobody, boolean lasting) {
+            Auditor auditor,
+            RequestContext requestContext,
+            RequestInfo info,
+            String id,
+            UserInfo nobody,
+            boolean lasting) {
         this.auditor = auditor;
-        this.exchange = exchange;
+        this.requestContext = requestContext;
         this.info = info;
         this.id = id;
         this.caller = nobody;
@@ -72,7 +77,7 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
         }
         auditor.open(this);
         if (lasting) {
-            ResponseTracker.follow(exchange.request(), this);
+            ResponseTracker.follow(requestContext.request(), this);
         }
         CompletableFuture<Boolean> written =
                 logs(Stage.REQUEST_RECEIVED) ? write(Stage.REQUEST_RECEIVED, received) : auditor.room();
@@ -80,17 +85,17 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
             proceed(written.join(), next);
             return;
         }
-        exchange.request().pause();
-        written.thenAccept(stored -> EventLoop.run(exchange.context(), () -> {
-            if (exchange.request().response().closed()) {
+        requestContext.request().pause();
+        written.thenAccept(stored -> EventLoop.run(requestContext.context(), () -> {
+            if (requestContext.request().response().closed()) {
                 abandon();
                 return;
             }
-            exchange.request().resume();
+            requestContext.request().resume();
             try {
                 proceed(stored, next);
             } catch (RuntimeException e) {
-                exchange.fail(e);
+                requestContext.fail(e);
             }
         }));
     }
@@ -98,7 +103,7 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
     private @Nullable AuditedCall begin(@Nullable UserInfo user) {
         AuditPolicy.Decision decision = auditor.policy().decide(user, info);
         if (decision.level() != Level.NONE) {
-            call = AuditedCall.of(decision, id, info, exchange.request(), user, received);
+            call = AuditedCall.of(decision, id, info, requestContext.request(), user, received);
         }
         return call;
     }
@@ -154,7 +159,7 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
     @Override
     public void passedOn() {
         if (call != null && !lasting) {
-            ResponseTracker.follow(exchange.request(), new ResponseTracker.Listener() {
+            ResponseTracker.follow(requestContext.request(), new ResponseTracker.Listener() {
                 @Override
                 public void started(int code) {
                     result = new Result(code, "", NOTHING);
@@ -217,7 +222,7 @@ final class AuditedRequest implements AuditTrail, ResponseTracker.Listener {
         if (written.isDone()) {
             next.run();
         } else {
-            written.thenAccept(stored -> EventLoop.run(exchange.context(), next));
+            written.thenAccept(stored -> EventLoop.run(requestContext.context(), next));
         }
     }
 

@@ -80,10 +80,10 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
     }
 
     /** Begins the trail of a request, before its authentication. */
-    public AuditTrail follow(RequestContext exchange, RequestInfo info) {
-        String id = RequestContext.sentId(exchange.request());
-        RequestContext.ID_HEADER.respond(exchange.request(), id);
-        return new AuditedRequest(this, exchange, info, id, Authenticator.ANONYMOUS, isLasting(info));
+    public AuditTrail follow(RequestContext requestContext, RequestInfo info) {
+        String id = RequestContext.sentId(requestContext.request());
+        RequestContext.ID_HEADER.respond(requestContext.request(), id);
+        return new AuditedRequest(this, requestContext, info, id, Authenticator.ANONYMOUS, isLasting(info));
     }
 
     private static boolean isLasting(RequestInfo info) {

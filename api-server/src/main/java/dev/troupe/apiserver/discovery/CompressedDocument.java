@@ -46,13 +46,13 @@ final class CompressedDocument {
         return compressed.hash();
     }
 
-    Answer answer(RequestContext exchange) {
-        String encodings = exchange.request().getHeader("Accept-Encoding");
+    Answer answer(RequestContext requestContext) {
+        String encodings = requestContext.request().getHeader("Accept-Encoding");
         if (encodings != null && encodings.contains("gzip")) {
-            return compressed.answer(exchange);
+            return compressed.answer(requestContext);
         }
         try (GZIPInputStream unzip = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
-            return new ETaggedDocument(contentType, unzip.readAllBytes(), headers).answer(exchange);
+            return new ETaggedDocument(contentType, unzip.readAllBytes(), headers).answer(requestContext);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

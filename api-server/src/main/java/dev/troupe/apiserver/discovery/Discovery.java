@@ -40,10 +40,10 @@ final class Discovery {
 
     /** The response for a path; null if the path does not belong to discovery. */
     @Nullable
-    Answer answer(String path, RequestContext exchange) {
+    Answer answer(String path, RequestContext requestContext) {
         if (path.equals("/api") || path.equals("/apis")) {
             for (AcceptHeader.Clause clause :
-                    AcceptHeader.parse(exchange.request().getHeader("Accept"))) {
+                    AcceptHeader.parse(requestContext.request().getHeader("Accept"))) {
                 if (clause.covers(Answer.JSON) && clause.as().isEmpty()) {
                     break;
                 }
@@ -52,13 +52,13 @@ final class Discovery {
                         && clause.group().equals(GROUP)) {
                     ETaggedDocument document = documents().aggregated.get(path + ' ' + clause.version());
                     if (document != null) {
-                        return document.answer(exchange, extension, path + ' ' + clause.version());
+                        return document.answer(requestContext, extension, path + ' ' + clause.version());
                     }
                 }
             }
         }
         ETaggedDocument document = documents().plain.get(path);
-        return document == null ? null : document.answer(exchange, extension, path);
+        return document == null ? null : document.answer(requestContext, extension, path);
     }
 
     /** The documents for a state of the registry. */

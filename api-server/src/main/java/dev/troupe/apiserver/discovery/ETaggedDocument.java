@@ -31,17 +31,17 @@ final class ETaggedDocument {
         return tag.substring(1, tag.length() - 1);
     }
 
-    Answer answer(RequestContext exchange) {
-        String known = exchange.request().getHeader("If-None-Match");
+    Answer answer(RequestContext requestContext) {
+        String known = requestContext.request().getHeader("If-None-Match");
         return known != null && known.contains(tag) ? unchanged : answer;
     }
 
     /** As {@link #answer(RequestContext)}, with the additions to the document at this path. */
-    Answer answer(RequestContext exchange, GroupExtension extension, String path) {
+    Answer answer(RequestContext requestContext, GroupExtension extension, String path) {
         byte[] extended = extension.extend(path, answer.body());
         return extended == answer.body()
-                ? answer(exchange)
-                : new ETaggedDocument(answer.contentType(), extended, Map.of()).answer(exchange);
+                ? answer(requestContext)
+                : new ETaggedDocument(answer.contentType(), extended, Map.of()).answer(requestContext);
     }
 
     private static String hash(byte[] body) {

@@ -42,9 +42,9 @@ public final class NonResourceRoutes {
     }
 
     /** @throws ApiException 404 for an unknown API path */
-    public Answer answer(String sentPath, RequestContext exchange) {
+    public Answer answer(String sentPath, RequestContext requestContext) {
         String path = withoutLastSlash(sentPath);
-        Answer answer = find(path, exchange);
+        Answer answer = find(path, requestContext);
         if (answer != null) {
             return answer;
         }
@@ -54,7 +54,7 @@ public final class NonResourceRoutes {
         return Answer.text(404, "404 page not found\n");
     }
 
-    private @Nullable Answer find(String path, RequestContext exchange) {
+    private @Nullable Answer find(String path, RequestContext requestContext) {
         if (path.equals("/")) {
             return index();
         }
@@ -68,13 +68,13 @@ public final class NonResourceRoutes {
             return Answer.json(200, issuer.keys());
         }
         if (path.equals(HealthMetrics.PATH)) {
-            return MetricsAnswer.of(exchange, health.metrics());
+            return MetricsAnswer.of(requestContext, health.metrics());
         }
-        Answer answer = health.answer(path, exchange.query());
+        Answer answer = health.answer(path, requestContext.query());
         if (answer == null) {
-            answer = discovery.answer(path, exchange);
+            answer = discovery.answer(path, requestContext);
         }
-        return answer == null ? openApi.answer(path, exchange) : answer;
+        return answer == null ? openApi.answer(path, requestContext) : answer;
     }
 
     private static String withoutLastSlash(String path) {

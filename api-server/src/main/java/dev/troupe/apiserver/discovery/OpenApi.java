@@ -110,25 +110,25 @@ final class OpenApi {
 
     /** The response for a path; null if the path does not belong to OpenAPI. */
     @Nullable
-    Answer answer(String path, RequestContext exchange) {
+    Answer answer(String path, RequestContext requestContext) {
         if (!path.startsWith("/openapi/")) {
             return null;
         }
         if (path.equals(V2)) {
-            return v2(exchange);
+            return v2(requestContext);
         }
         if (path.equals(V3)) {
-            return custom().index().answer(exchange, extension, path);
+            return custom().index().answer(requestContext, extension, path);
         }
-        return path.startsWith(V3 + '/') ? v3(path.substring(V3.length() + 1), exchange) : null;
+        return path.startsWith(V3 + '/') ? v3(path.substring(V3.length() + 1), requestContext) : null;
     }
 
-    private @Nullable Answer v3(String groupVersion, RequestContext exchange) {
+    private @Nullable Answer v3(String groupVersion, RequestContext requestContext) {
         Group ofCustom = custom().groups().get(groupVersion);
         if (ofCustom != null) {
-            return ofCustom.document().answer(exchange);
+            return ofCustom.document().answer(requestContext);
         }
-        boolean hashed = exchange.query().has("hash");
+        boolean hashed = requestContext.query().has("hash");
         CompressedDocument document = zipped.get(groupVersion + hashed);
         if (document == null) {
             byte[] gzip = documents.v3Gzip(groupVersion);
@@ -138,23 +138,23 @@ final class OpenApi {
             document = new CompressedDocument(Answer.JSON, gzip, hashed ? IMMUTABLE : Map.of());
             zipped.put(groupVersion + hashed, document);
         }
-        return document.answer(exchange);
+        return document.answer(requestContext);
     }
 
-    private Answer v2(RequestContext exchange) {
-        String type = acceptedType(exchange);
+    private Answer v2(RequestContext requestContext) {
+        String type = acceptedType(requestContext);
         Custom present = custom();
         if (!present.resources().isEmpty()) {
             return present.all()
                     .computeIfAbsent(type, key -> withCustom(key, present.resources()))
-                    .answer(exchange);
+                    .answer(requestContext);
         }
         return zipped.computeIfAbsent(
                         type,
                         key -> key.equals(Answer.JSON)
                                 ? new CompressedDocument(key, documents.v2Gzip(), Map.of())
                                 : CompressedDocument.of(key, documents.v2Protobuf(), Map.of()))
-                .answer(exchange);
+                .answer(requestContext);
     }
 
     private static CompressedDocument withCustom(String type, CustomOpenApi custom) {
@@ -163,8 +163,9 @@ final class OpenApi {
                 type, type.equals(Answer.JSON) ? document : OpenApiDocuments.protobuf(document), Map.of());
     }
 
-    private static String acceptedType(RequestContext exchange) {
-        for (AcceptHeader.Clause clause : AcceptHeader.parse(exchange.request().getHeader("Accept"))) {
+    private static String acceptedType(RequestContext requestContext) {
+        for (AcceptHeader.Clause clause :
+                AcceptHeader.parse(requestContext.request().getHeader("Accept"))) {
             if (clause.covers(Answer.JSON)) {
                 return Answer.JSON;
             }

@@ -91,23 +91,24 @@ public final class FlowControl {
      *
      * @throws ApiException 429 if the request cannot even wait
      */
-    public void enter(RequestContext exchange, RequestInfo info, UserInfo caller, Runnable next) {
+    public void enter(RequestContext requestContext, RequestInfo info, UserInfo caller, Runnable next) {
         if (needsNoSeat(info)) {
             next.run();
             return;
         }
         FlowConfiguration.Route route = configuration.route(info, caller);
         PriorityLevel level = route.level();
-        SCHEMA_UID.respond(exchange.request(), route.schema().uid());
-        LEVEL_UID.respond(exchange.request(), level.uid());
-        int seats = level.exempt() ? 1 : Math.min(level.maxWidth(), costs.of(info, exchange.query()));
+        SCHEMA_UID.respond(requestContext.request(), route.schema().uid());
+        LEVEL_UID.respond(requestContext.request(), level.uid());
+        int seats = level.exempt() ? 1 : Math.min(level.maxWidth(), costs.of(info, requestContext.query()));
         long flow = FlowHash.of(seed, route.schema().name(), route.schema().flow(info, caller));
-        WaitingExchange waiting = new WaitingExchange(exchange, next);
+        WaitingExchange waiting = new WaitingExchange(requestContext, next);
         SeatRequest request = level.queues().enter(flow, seats, waiting::seated);
         if (request == null) {
             throw refusal(level);
         }
-        exchange.take(limits.begin(() -> level.queues().worked(request), () -> leave(exchange, info, level, request)));
+        requestContext.take(
+                limits.begin(() -> level.queues().worked(request), () -> leave(requestContext, info, level, request)));
         if (!request.waited) {
             next.run();
             return;
@@ -116,10 +117,10 @@ public final class FlowControl {
                 () -> {
                     if (level.queues().cancel(request)) {
                         waiting.end();
-                        exchange.fail(refusal(level));
+                        requestContext.fail(refusal(level));
                     }
                 },
-                RequestTimeout.mostWait(info, exchange.query()).toMillis());
+                RequestTimeout.mostWait(info, requestContext.query()).toMillis());
     }
 
     private static ApiException refusal(PriorityLevel level) {
@@ -137,10 +138,13 @@ public final class FlowControl {
         return info.verb().equals("watch");
     }
 
-    private void leave(RequestContext exchange, RequestInfo info, PriorityLevel level, SeatRequest request) {
+    private void leave(RequestContext requestContext, RequestInfo info, PriorityLevel level, SeatRequest request) {
         level.queues().leave(request);
-        if (info.verb().equals("list") && exchange.request().response().getStatusCode() == OK) {
-            costs.learn(info, exchange.query(), exchange.request().response().bytesWritten());
+        if (info.verb().equals("list") && requestContext.request().response().getStatusCode() == OK) {
+            costs.learn(
+                    info,
+                    requestContext.query(),
+                    requestContext.request().response().bytesWritten());
         }
     }
 }

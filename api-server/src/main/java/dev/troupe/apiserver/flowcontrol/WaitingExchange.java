@@ -6,14 +6,14 @@ import io.vertx.core.Vertx;
 
 /** A paused request that waits for seats. All methods except {@link #seated} run on its event loop. */
 final class WaitingExchange {
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final Runnable next;
     private long timer;
     private long since;
 
     /** @param next handles the request when it has its seats */
-    WaitingExchange(RequestContext exchange, Runnable next) {
-        this.exchange = exchange;
+    WaitingExchange(RequestContext requestContext, Runnable next) {
+        this.requestContext = requestContext;
         this.next = next;
     }
 
@@ -23,32 +23,32 @@ final class WaitingExchange {
      */
     void begin(Runnable late, long mostMillis) {
         since = System.nanoTime();
-        exchange.request().pause();
+        requestContext.request().pause();
         timer = vertx().setTimer(Math.max(1, mostMillis), timer -> late.run());
-        exchange.request().response().closeHandler(gone -> late.run());
+        requestContext.request().response().closeHandler(gone -> late.run());
     }
 
     private Vertx vertx() {
-        return exchange.context().owner();
+        return requestContext.context().owner();
     }
 
     /** The request has its seats; may be called on any thread. */
     void seated() {
-        EventLoop.run(exchange.context(), () -> {
+        EventLoop.run(requestContext.context(), () -> {
             end();
             try {
                 next.run();
             } catch (RuntimeException e) {
-                exchange.fail(e);
+                requestContext.fail(e);
             }
         });
     }
 
     /** The request does not wait any more. */
     void end() {
-        exchange.queued(System.nanoTime() - since);
+        requestContext.queued(System.nanoTime() - since);
         vertx().cancelTimer(timer);
-        exchange.request().response().closeHandler(null);
-        exchange.request().resume();
+        requestContext.request().response().closeHandler(null);
+        requestContext.request().resume();
     }
 }

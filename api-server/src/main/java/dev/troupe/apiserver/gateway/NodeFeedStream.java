@@ -73,14 +73,14 @@ final class NodeFeedStream {
      * @param ended runs once, at the end of the stream
      */
     NodeFeedStream(
-            RequestContext exchange,
+            RequestContext requestContext,
             ChangeFeed feed,
             String node,
             PeerPodProjection peers,
             int queueEvents,
             Consumer<NodeFeedStream> ended) {
-        this.context = exchange.context();
-        this.response = exchange.request().response();
+        this.context = requestContext.context();
+        this.response = requestContext.request().response();
         this.feed = feed;
         this.node = node;
         this.peers = peers;

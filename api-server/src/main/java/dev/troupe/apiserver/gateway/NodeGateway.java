@@ -75,36 +75,36 @@ public final class NodeGateway {
     }
 
     /** Answers a request; must be called on its event loop. */
-    public void serve(RequestInfo info, RequestContext exchange, UserInfo caller) {
+    public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
         String node = GatewayPaths.node(info.path());
         String asked = info.verb()
                 + ' '
                 + info.path().substring(GatewayPaths.of(node, "").length());
         switch (asked) {
-            case "get " + GatewayPaths.FEED -> openFeed(node, exchange);
-            case "get " + GatewayPaths.HEAD -> exchange.send(head(node));
+            case "get " + GatewayPaths.FEED -> openFeed(node, requestContext);
+            case "get " + GatewayPaths.HEAD -> requestContext.send(head(node));
             case "post " + GatewayPaths.LEASE ->
-                exchange.send(leases.renew(node).thenApply(lasting -> {
+                requestContext.send(leases.renew(node).thenApply(lasting -> {
                     ObjectNode answer = Json.object().put("leaseMillis", lasting.toMillis());
                     answer.set("servers", servers());
                     return Answer.json(200, answer);
                 }));
             case "delete " + GatewayPaths.LEASE -> {
                 leases.leave(node);
-                exchange.send(Answer.json(200, Json.object()));
+                requestContext.send(Answer.json(200, Json.object()));
             }
-            case "post " + GatewayPaths.CERTIFICATE -> certify(node, exchange, caller);
+            case "post " + GatewayPaths.CERTIFICATE -> certify(node, requestContext, caller);
             default -> throw ApiException.noSuchPath();
         }
     }
 
     /** Renews a certificate only with the names in the current one. */
-    private void certify(String node, RequestContext exchange, UserInfo caller) {
+    private void certify(String node, RequestContext requestContext, UserInfo caller) {
         if (!NodeAuthorizer.node(caller).equals(Optional.of(node))) {
             throw ApiException.badRequest("a node must authenticate with its current certificate to renew it");
         }
-        List<String> addresses = NodeIdentity.addresses(shown(exchange));
-        exchange.send(RequestBody.read(exchange.request(), MAX_BODY_BYTES)
+        List<String> addresses = NodeIdentity.addresses(shown(requestContext));
+        requestContext.send(RequestBody.read(requestContext.request(), MAX_BODY_BYTES)
                 .thenApplyAsync(
                         body -> {
                             String request = Json.text(read(body), "certificateRequest");
@@ -114,10 +114,10 @@ public final class NodeGateway {
                         workers));
     }
 
-    private static X509Certificate shown(RequestContext exchange) {
+    private static X509Certificate shown(RequestContext requestContext) {
         try {
             return (X509Certificate)
-                    exchange.request().connection().sslSession().getPeerCertificates()[0];
+                    requestContext.request().connection().sslSession().getPeerCertificates()[0];
         } catch (SSLPeerUnverifiedException e) {
             throw ApiException.unauthorized();
         }
@@ -154,16 +154,16 @@ public final class NodeGateway {
         });
     }
 
-    private void openFeed(String node, RequestContext exchange) {
-        Long sent = exchange.query().number("atLeast");
+    private void openFeed(String node, RequestContext requestContext) {
+        Long sent = requestContext.query().number("atLeast");
         long atLeast = sent == null ? 0 : sent;
         NodeFeedStream stream =
-                new NodeFeedStream(exchange, feed, node, peers, queueEvents, ended -> remove(node, ended));
+                new NodeFeedStream(requestContext, feed, node, peers, queueEvents, ended -> remove(node, ended));
         reached(atLeast)
                 .whenCompleteAsync(
                         (done, failure) -> {
                             if (failure != null) {
-                                exchange.fail(failure);
+                                requestContext.fail(failure);
                                 return;
                             }
                             streams.computeIfAbsent(node, name -> ConcurrentHashMap.newKeySet())

@@ -31,11 +31,11 @@ public final class ComponentStatusVerb implements AnsweringVerb {
     private static final String DATABASE = "database";
     private static final String DEPRECATED = "v1 ComponentStatus is deprecated in v1.19+";
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final Map<String, Supplier<Optional<String>>> parts;
 
-    public ComponentStatusVerb(VerbDependencies services, HealthChecks checks) {
-        this.services = services;
+    public ComponentStatusVerb(VerbDependencies dependencies, HealthChecks checks) {
+        this.dependencies = dependencies;
         this.parts = Map.of(
                 "controller-manager",
                 () -> checks.readiness().entrySet().stream()
@@ -75,7 +75,8 @@ public final class ComponentStatusVerb implements AnsweringVerb {
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        ResponseSerializer renderer = services.renderers()
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());
         String name = request.info().name();
@@ -85,11 +86,11 @@ public final class ComponentStatusVerb implements AnsweringVerb {
         return CompletableFuture.supplyAsync(
                 () -> {
                     Body body = name.isEmpty()
-                            ? renderer.list(new Page(0, all(request, selection), "", null))
-                            : Body.of(renderer.object(status(request, name)));
+                            ? serializer.list(new Page(0, all(request, selection), "", null))
+                            : Body.of(serializer.object(status(request, name)));
                     return Answer.json(200, body).withWarnings(List.of(DEPRECATED));
                 },
-                services.workers());
+                dependencies.workers());
     }
 
     private List<StoredObject> all(ApiRequest request, Selection selection) {

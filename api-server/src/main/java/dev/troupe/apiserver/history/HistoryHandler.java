@@ -76,28 +76,28 @@ public final class HistoryHandler {
      *
      * @throws ApiException 404 for other paths and methods
      */
-    public void serve(RequestInfo info, RequestContext exchange, UserInfo caller) {
+    public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
         VisiblePast visible = new VisiblePast(caller, authorizer, feed, history);
-        Query query = exchange.query();
+        Query query = requestContext.query();
         switch (info.verb() + ' ' + info.path().substring(HistoryPaths.PREFIX.length())) {
-            case "get replay" -> stream(exchange, LINES, out -> state(query, visible, out));
-            case "get events" -> stream(exchange, LINES, out -> story(query, visible, out));
-            case "get extent" -> stream(exchange, LINES, this::extent);
-            case "get diff" -> stream(exchange, LINES, out -> difference(query, visible, out));
-            case "get verify" -> stream(exchange, LINES, this::verify);
-            case "get compaction" -> stream(exchange, LINES, out -> line(out, status(history.compaction())));
-            case "post compaction" -> stream(exchange, LINES, out -> compact(query, out));
-            case "get secret-keys" -> stream(exchange, LINES, this::secretKeys);
+            case "get replay" -> stream(requestContext, LINES, out -> state(query, visible, out));
+            case "get events" -> stream(requestContext, LINES, out -> story(query, visible, out));
+            case "get extent" -> stream(requestContext, LINES, this::extent);
+            case "get diff" -> stream(requestContext, LINES, out -> difference(query, visible, out));
+            case "get verify" -> stream(requestContext, LINES, this::verify);
+            case "get compaction" -> stream(requestContext, LINES, out -> line(out, status(history.compaction())));
+            case "post compaction" -> stream(requestContext, LINES, out -> compact(query, out));
+            case "get secret-keys" -> stream(requestContext, LINES, this::secretKeys);
             case "post secret-keys" ->
-                stream(exchange, LINES, out -> line(out, Json.object().put("rows", history.rotateSecretKey())));
-            case "get backup" -> stream(exchange, GZIP, history::backup);
+                stream(requestContext, LINES, out -> line(out, Json.object().put("rows", history.rotateSecretKey())));
+            case "get backup" -> stream(requestContext, GZIP, history::backup);
             default -> throw ApiException.noSuchPath();
         }
     }
 
-    private void stream(RequestContext exchange, String contentType, Writer writer) {
+    private void stream(RequestContext requestContext, String contentType, Writer writer) {
         workers.execute(() -> {
-            StreamingResponse answer = new StreamingResponse(exchange, contentType);
+            StreamingResponse answer = new StreamingResponse(requestContext, contentType);
             try {
                 writer.write(answer);
                 answer.close();

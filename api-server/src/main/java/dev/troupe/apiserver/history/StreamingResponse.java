@@ -17,18 +17,18 @@ import java.util.concurrent.TimeoutException;
  */
 final class StreamingResponse extends OutputStream {
     private static final int CHUNK_BYTES = 32 * 1024;
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final HttpServerResponse response;
     private final String contentType;
     private final byte[] chunk = new byte[CHUNK_BYTES];
     private int filled;
     private boolean begun;
 
-    StreamingResponse(RequestContext exchange, String contentType) {
-        this.exchange = exchange;
-        this.response = exchange.request().response();
+    StreamingResponse(RequestContext requestContext, String contentType) {
+        this.requestContext = requestContext;
+        this.response = requestContext.request().response();
         this.contentType = contentType;
     }
 
@@ -110,10 +110,10 @@ final class StreamingResponse extends OutputStream {
     /** Reports a failure: with an error response, or by closing the connection if a part of the response was sent. */
     void fail(Throwable failure) {
         if (!begun) {
-            exchange.fail(failure);
+            requestContext.fail(failure);
             return;
         }
-        exchange.context().runOnContext(ignored -> {
+        requestContext.context().runOnContext(ignored -> {
             if (!response.ended()) {
                 response.reset();
             }
@@ -128,7 +128,7 @@ final class StreamingResponse extends OutputStream {
 
     private void await(Step step) throws IOException {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        exchange.context().runOnContext(ignored -> {
+        requestContext.context().runOnContext(ignored -> {
             try {
                 step.run(done);
             } catch (RuntimeException e) {
@@ -136,7 +136,7 @@ final class StreamingResponse extends OutputStream {
             }
         });
         try {
-            done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            done.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new IOException("the client does not read the response", e);
         } catch (ExecutionException e) {

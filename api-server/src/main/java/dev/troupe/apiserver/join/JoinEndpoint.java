@@ -29,8 +29,8 @@ public final class JoinEndpoint {
     }
 
     /** Reads the body and responds; must be called on the request's event loop. */
-    public void serve(RequestContext exchange, UserInfo caller) {
-        exchange.send(RequestBody.read(exchange.request(), MAX_BODY_BYTES)
+    public void serve(RequestContext requestContext, UserInfo caller) {
+        requestContext.send(RequestBody.read(requestContext.request(), MAX_BODY_BYTES)
                 .thenApplyAsync(body -> answer(body, caller), workers));
     }
 

@@ -193,12 +193,12 @@ public final class RequestMetrics {
     }
 
     /** Counts a request until its response has ended. Call this on its event loop, before anything can respond. */
-    public void follow(RequestContext exchange, RequestInfo info, HttpMethod method) {
+    public void follow(RequestContext requestContext, RequestInfo info, HttpMethod method) {
         long begin = System.nanoTime();
         Labels labels = labels(info, method);
         GaugeDataPoint open = open(info, labels);
         open.inc();
-        ResponseTracker.follow(exchange.request(), new ResponseTracker.Listener() {
+        ResponseTracker.follow(requestContext.request(), new ResponseTracker.Listener() {
             private int code;
 
             @Override
@@ -209,7 +209,7 @@ public final class RequestMetrics {
             @Override
             public void ended() {
                 open.dec();
-                count(exchange, labels, code, System.nanoTime() - begin);
+                count(requestContext, labels, code, System.nanoTime() - begin);
             }
         });
     }
@@ -256,23 +256,23 @@ public final class RequestMetrics {
         return METHODS.contains(name) ? name : "other";
     }
 
-    private static void count(RequestContext exchange, Labels labels, int code, long nanos) {
-        Key key = new Key(labels, dryRun(exchange), code);
+    private static void count(RequestContext requestContext, Labels labels, int code, long nanos) {
+        Key key = new Key(labels, dryRun(requestContext), code);
         Series known = SERIES.get(key);
         Series series = known == null ? SERIES.computeIfAbsent(key, Series::of) : known;
         series.requests.inc();
         series.durations.observe((double) nanos / TimeUnit.SECONDS.toNanos(1));
-        series.sliDurations.observe((double) (nanos - exchange.queuedNanos()) / TimeUnit.SECONDS.toNanos(1));
+        series.sliDurations.observe((double) (nanos - requestContext.queuedNanos()) / TimeUnit.SECONDS.toNanos(1));
         if (series.terminations != null) {
             series.terminations.inc();
         }
         if (series.sizes != null) {
-            series.sizes.observe(exchange.request().response().bytesWritten());
+            series.sizes.observe(requestContext.request().response().bytesWritten());
         }
     }
 
-    private static String dryRun(RequestContext exchange) {
-        List<String> values = exchange.query().all("dryRun");
+    private static String dryRun(RequestContext requestContext) {
+        List<String> values = requestContext.query().all("dryRun");
         if (values.isEmpty()) {
             return "";
         }

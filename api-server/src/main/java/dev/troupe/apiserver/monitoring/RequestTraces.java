@@ -21,11 +21,11 @@ public final class RequestTraces {
     private RequestTraces() {}
 
     /** Begins the span of an authenticated request, if it is to be traced. Call this on its event loop. */
-    public static void follow(RequestContext exchange, RequestInfo info, HttpMethod method, UserInfo user) {
+    public static void follow(RequestContext requestContext, RequestInfo info, HttpMethod method, UserInfo user) {
         if (!Tracing.isOn()) {
             return;
         }
-        HttpServerRequest request = exchange.request();
+        HttpServerRequest request = requestContext.request();
         TraceSpan span = Tracing.request(
                 name(info, method),
                 request.getHeader("traceparent"),
@@ -33,11 +33,11 @@ public final class RequestTraces {
         if (span == TraceSpan.NONE) {
             return;
         }
-        String id = exchange.id();
+        String id = requestContext.id();
         span.put("audit-id", id.substring(0, Math.min(id.length(), MAX_ID_LENGTH)));
         span.put("http.request.method", method.name());
         span.put("http.target", request.uri());
-        exchange.trace(span.traceparent());
+        requestContext.trace(span.traceparent());
         ResponseTracker.follow(request, new ResponseTracker.Listener() {
             @Override
             public void started(int code) {

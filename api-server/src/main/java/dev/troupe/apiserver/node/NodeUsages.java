@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * few seconds, however many autoscalers and clients want to know.
  */
 final class NodeUsages implements ResourceMetrics {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Nodes measure less often than this. */
     private static final Duration REUSE = Duration.ofSeconds(3);
@@ -89,7 +89,7 @@ final class NodeUsages implements ResourceMetrics {
         return answer.thenApply(Optional::of)
                 .toCompletableFuture()
                 .copy()
-                .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> {
                     LOG.debug("{} reports no usage", node, failure);
                     return Optional.empty();
@@ -102,7 +102,7 @@ final class NodeUsages implements ResourceMetrics {
                 .orElseThrow(() -> new IllegalStateException("no such node"));
         StreamTarget.Node target = new StreamTarget.Node(node, address.host(), address.port(), SUMMARY, 0);
         return endpoints
-                .body(target, PATIENCE)
+                .body(target, TIMEOUT)
                 .map(body -> UsageSummary.read(Json.read(body.getBytes())))
                 .toCompletionStage();
     }

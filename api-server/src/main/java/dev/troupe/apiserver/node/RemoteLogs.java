@@ -8,7 +8,7 @@ import java.util.concurrent.Flow;
 
 /** Opens logs at other nodes' endpoints. */
 final class RemoteLogs {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final EndpointRequests endpoints;
 
@@ -19,7 +19,7 @@ final class RemoteLogs {
     /** Streams the log; fails as {@link EndpointRequests#get}. */
     CompletionStage<Flow.Publisher<ByteBuffer>> open(StreamTarget.Node target) {
         return endpoints
-                .get(target, PATIENCE)
+                .get(target, TIMEOUT)
                 .<Flow.Publisher<ByteBuffer>>map(RemoteLog::new)
                 .toCompletionStage();
     }

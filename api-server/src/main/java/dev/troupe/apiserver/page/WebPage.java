@@ -49,21 +49,21 @@ public final class WebPage {
     }
 
     /** @throws ApiException 404 for other files, 405 for other methods */
-    public static void serve(RequestContext exchange) {
-        HttpMethod method = exchange.request().method();
+    public static void serve(RequestContext requestContext) {
+        HttpMethod method = requestContext.request().method();
         if (method != HttpMethod.GET && method != HttpMethod.HEAD) {
             throw ApiException.methodNotAllowed("the server does not allow this method on the requested resource");
         }
-        String path = exchange.request().path();
+        String path = requestContext.request().path();
         if (path.equals(ROOT)) {
-            exchange.send(Answer.text(308, "").withHeaders(Map.of("Location", ROOT + '/')));
+            requestContext.send(Answer.text(308, "").withHeaders(Map.of("Location", ROOT + '/')));
             return;
         }
         Answer file = Files.ALL.get(path);
         if (file == null) {
             throw ApiException.noSuchPath();
         }
-        exchange.send(file);
+        requestContext.send(file);
     }
 
     private static Answer file(String name, String contentType) {

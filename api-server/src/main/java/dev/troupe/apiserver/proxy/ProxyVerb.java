@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProxyVerb implements Verb {
     /** API requests may take long, but not forever if a backend sends nothing at all. */
-    public static final ProxySettings PATIENCE =
+    public static final ProxySettings PROXY_SETTINGS =
             new ProxySettings(Duration.ofSeconds(5), Duration.ofMinutes(10), Duration.ofSeconds(4), 1_000);
 
     private static final int MOVED_PERMANENTLY = 301;
@@ -66,8 +66,8 @@ public final class ProxyVerb implements Verb {
     }
 
     @Override
-    public void serve(ApiRequest request, RequestContext exchange) {
-        HttpServerRequest http = exchange.request();
+    public void serve(ApiRequest request, RequestContext requestContext) {
+        HttpServerRequest http = requestContext.request();
         if (request.info().resource().equals(Resources.NODES) && http.headers().contains("Upgrade")) {
             // A WebSocket is opened by GET, but on a node it can run commands in every pod.
             authorizer.check(request.caller(), request.info().as("create"), request.query());
@@ -76,24 +76,24 @@ public final class ProxyVerb implements Verb {
         boolean reads = method == HttpMethod.GET || method == HttpMethod.HEAD;
         if (request.info().proxiedPath().isEmpty() && reads && !ReverseProxy.asksForUpgrade(http)) {
             // Otherwise relative links in the root page would be relative to the parent directory.
-            exchange.send(Answer.text(MOVED_PERMANENTLY, "")
+            requestContext.send(Answer.text(MOVED_PERMANENTLY, "")
                     .withHeaders(Map.of("Location", request.info().path() + '/' + query(http))));
             return;
         }
         targets.find(request.info())
-                .whenComplete((target, failure) -> exchange.context().runOnContext(ignored -> {
+                .whenComplete((target, failure) -> requestContext.context().runOnContext(ignored -> {
                     if (failure != null) {
-                        exchange.fail(failure);
+                        requestContext.fail(failure);
                     } else if (!http.response().closed()) {
-                        pass(request.info(), method, target, exchange);
+                        pass(request.info(), method, target, requestContext);
                     }
                 }));
     }
 
-    private void pass(RequestInfo info, HttpMethod method, ProxyTargets.Target target, RequestContext exchange) {
-        HttpServerRequest http = exchange.request();
+    private void pass(RequestInfo info, HttpMethod method, ProxyTargets.Target target, RequestContext requestContext) {
+        HttpServerRequest http = requestContext.request();
         if (target.node().isEmpty()) {
-            relay.pass(http, passage(info, method, target.backends(), exchange, connection -> true));
+            relay.pass(http, passage(info, method, target.backends(), requestContext, connection -> true));
         } else {
             // kubectl uses POST for an upgrade. The client here can upgrade only a GET, and endpoints accept both.
             HttpMethod asked = ReverseProxy.asksForUpgrade(http) ? HttpMethod.GET : method;
@@ -105,7 +105,7 @@ public final class ProxyVerb implements Verb {
                                     info,
                                     asked,
                                     target.backends(),
-                                    exchange,
+                                    requestContext,
                                     connection -> NodePeer.isOf(connection.sslSession(), target.node())));
         }
     }
@@ -114,9 +114,9 @@ public final class ProxyVerb implements Verb {
             RequestInfo info,
             HttpMethod method,
             List<Backend> backends,
-            RequestContext exchange,
+            RequestContext requestContext,
             Predicate<HttpConnection> known) {
-        HttpServerRequest http = exchange.request();
+        HttpServerRequest http = requestContext.request();
         String path = info.proxiedPath();
         String prefix = info.path().substring(0, info.path().length() - path.length());
         List<String> selves = new ArrayList<>();
@@ -134,7 +134,7 @@ public final class ProxyVerb implements Verb {
                 backends,
                 headers -> answered(http, headers, prefix, selves),
                 headers -> links(headers, prefix, selves),
-                failure -> exchange.fail(refusal(failure)),
+                failure -> requestContext.fail(refusal(failure)),
                 known);
     }
 

@@ -78,7 +78,7 @@ public final class Renderers {
     private ResponseSerializer choose(ServedResource resource, @Nullable String accept, Query query, EmptyParts parts) {
         Choice choice = choice(resource, accept);
         return RenewalRenderer.over(
-                renderer(choice, resource, query, parts), resource.kind().resource(), leases);
+                serializer(choice, resource, query, parts), resource.kind().resource(), leases);
     }
 
     /** @throws ApiException 406 if the client accepts no format that can be streamed */
@@ -96,7 +96,7 @@ public final class Renderers {
         return choice(resource, accept).protobuf();
     }
 
-    private ResponseSerializer renderer(Choice choice, ServedResource resource, Query query, EmptyParts parts) {
+    private ResponseSerializer serializer(Choice choice, ServedResource resource, Query query, EmptyParts parts) {
         return switch (choice.shape()) {
             case PLAIN -> new PlainRenderer(resource, parts);
             case METADATA -> new MetadataRenderer(choice.apiVersion(), false);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteParameters {
     private static final int MAX_MANAGER_BYTES = 128;
-    private static final Duration MOST_PATIENCE = Duration.ofSeconds(34);
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(34);
 
     private WriteParameters() {}
 
@@ -59,7 +59,7 @@ public final class WriteParameters {
     /** The client's timeout, limited by the server's. */
     private static Duration patience(Query query) {
         Duration asked = RequestTimeout.of(query);
-        return asked.isPositive() && asked.compareTo(MOST_PATIENCE) < 0 ? asked : MOST_PATIENCE;
+        return asked.isPositive() && asked.compareTo(MAX_TIMEOUT) < 0 ? asked : MAX_TIMEOUT;
     }
 
     /** Adds an error unless every value is {@code All}. */

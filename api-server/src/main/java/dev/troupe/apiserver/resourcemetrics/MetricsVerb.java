@@ -34,13 +34,13 @@ public final class MetricsVerb implements AnsweringVerb {
     private static final String GROUP = "metrics.k8s.io";
     private static final String VERSION = "v1beta1";
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final ResourceMetrics metrics;
     private final ServedResource measured;
 
     /** @param kind {@link #ofNodes} or {@link #ofPods} */
-    public MetricsVerb(VerbDependencies services, ResourceMetrics metrics, KindDefinition kind) {
-        this.services = services;
+    public MetricsVerb(VerbDependencies dependencies, ResourceMetrics metrics, KindDefinition kind) {
+        this.dependencies = dependencies;
         this.metrics = metrics;
         KindDefinition object = Kinds.builtIn().get(kind.plural());
         this.measured = new ServedResource(
@@ -76,10 +76,11 @@ public final class MetricsVerb implements AnsweringVerb {
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        ResponseSerializer renderer = services.renderers()
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query());
         Selection selection = Selection.of(request.info(), measured, request.query());
-        List<StoredObject> objects = services.feed().list(selection.place()).objects();
+        List<StoredObject> objects = dependencies.feed().list(selection.place()).objects();
         String name = request.info().name();
         if (!name.isEmpty() && objects.isEmpty()) {
             throw ApiException.notFound(measured.key(request.info().namespace(), name));
@@ -88,11 +89,11 @@ public final class MetricsVerb implements AnsweringVerb {
                 .thenApply(usages -> usages(request.resource().kind(), objects, usages))
                 .thenApply(items -> {
                     if (name.isEmpty()) {
-                        return Answer.json(200, renderer.list(new Page(0, items, "", null)));
+                        return Answer.json(200, serializer.list(new Page(0, items, "", null)));
                     }
                     return items.stream()
                             .findFirst()
-                            .map(item -> Answer.json(200, renderer.object(item)))
+                            .map(item -> Answer.json(200, serializer.object(item)))
                             .orElseThrow(() -> unknown(objects.getFirst().key()));
                 });
     }
@@ -111,7 +112,7 @@ public final class MetricsVerb implements AnsweringVerb {
     }
 
     private List<StoredObject> usages(KindDefinition kind, List<StoredObject> objects, List<NodeUsage> nodes) {
-        UsageObjects usages = new UsageObjects(kind, nodes, services.clock().instant());
+        UsageObjects usages = new UsageObjects(kind, nodes, dependencies.clock().instant());
         return objects.stream()
                 .map(object -> measuresPods() ? usages.pod(object) : usages.node(object))
                 .flatMap(Optional::stream)

@@ -9,7 +9,7 @@ public interface AnsweringVerb extends Verb {
     CompletionStage<Answer> answer(ApiRequest request);
 
     @Override
-    default void serve(ApiRequest request, RequestContext exchange) {
-        exchange.send(answer(request));
+    default void serve(ApiRequest request, RequestContext requestContext) {
+        requestContext.send(answer(request));
     }
 }

@@ -20,22 +20,22 @@ import java.util.concurrent.CompletionStage;
  */
 public final class BindingVerb implements AnsweringVerb {
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final String subresource;
     private final String schema;
 
-    private BindingVerb(VerbDependencies services, String subresource, String schema) {
-        this.services = services;
+    private BindingVerb(VerbDependencies dependencies, String subresource, String schema) {
+        this.dependencies = dependencies;
         this.subresource = subresource;
         this.schema = schema;
     }
 
-    public static BindingVerb binding(VerbDependencies services) {
-        return new BindingVerb(services, "binding", "io.k8s.api.core.v1.Binding");
+    public static BindingVerb binding(VerbDependencies dependencies) {
+        return new BindingVerb(dependencies, "binding", "io.k8s.api.core.v1.Binding");
     }
 
-    public static BindingVerb eviction(VerbDependencies services) {
-        return new BindingVerb(services, "eviction", "io.k8s.api.policy.v1.Eviction");
+    public static BindingVerb eviction(VerbDependencies dependencies) {
+        return new BindingVerb(dependencies, "eviction", "io.k8s.api.policy.v1.Eviction");
     }
 
     /** The collection {@code bindings}, which is always empty. */
@@ -58,9 +58,10 @@ public final class BindingVerb implements AnsweringVerb {
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        WriteOptions options =
-                request.writeOptions("CreateOptions", false, services.clock().instant());
-        ObjectDecoder.Decoded decoded = Bodies.decode(services.decoder(), request, schema, options.fieldValidation());
+        WriteOptions options = request.writeOptions(
+                "CreateOptions", false, dependencies.clock().instant());
+        ObjectDecoder.Decoded decoded =
+                Bodies.decode(dependencies.decoder(), request, schema, options.fieldValidation());
         ObjectNode object = decoded.object();
         ObjectNode metadata = Bodies.metadata(object);
         String name = request.info().name();
@@ -76,7 +77,8 @@ public final class BindingVerb implements AnsweringVerb {
         }
         Bodies.placeInNamespace(object, request.info(), true);
         ResourceKey pod = new ResourceKey(Resources.PODS, request.info().namespace(), name);
-        return services.objects()
+        return dependencies
+                .objects()
                 .write(new WriteRequest.Update(pod, subresource, object, options))
                 .thenApply(written -> Answer.json(201, success())
                         .withWarnings(Warnings.join(decoded.warnings(), written.warnings())));

@@ -37,29 +37,29 @@ public final class ConnectVerb implements Verb {
     }
 
     @Override
-    public void serve(ApiRequest request, RequestContext exchange) {
+    public void serve(ApiRequest request, RequestContext requestContext) {
         HookTable.Selection hooks = admission.select(
                 request.resource().kind().resource(), request.info().subresource());
         if (hooks.mutating().isEmpty() && hooks.validating().isEmpty()) {
-            connection.serve(request, exchange);
+            connection.serve(request, requestContext);
             return;
         }
         Stages.run(() -> admission.check(attributes(request, hooks), hooks, identity(request)))
-                .whenComplete((warnings, refusal) -> EventLoop.run(exchange.context(), () -> {
+                .whenComplete((warnings, refusal) -> EventLoop.run(requestContext.context(), () -> {
                     if (refusal != null) {
-                        exchange.fail(refusal);
+                        requestContext.fail(refusal);
                         return;
                     }
-                    warnings.forEach(exchange::warn);
-                    connect(request, exchange);
+                    warnings.forEach(requestContext::warn);
+                    connect(request, requestContext);
                 }));
     }
 
-    private void connect(ApiRequest request, RequestContext exchange) {
+    private void connect(ApiRequest request, RequestContext requestContext) {
         try {
-            connection.serve(request, exchange);
+            connection.serve(request, requestContext);
         } catch (RuntimeException e) {
-            exchange.fail(e);
+            requestContext.fail(e);
         }
     }
 

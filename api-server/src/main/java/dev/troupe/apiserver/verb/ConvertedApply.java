@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param config the configuration in the version of the request
  * @param patch the write, whose body is not used
  */
-record ConvertedApply(VerbDependencies services, ServedResource resource, ObjectNode config, WriteRequest.Patch patch) {
+record ConvertedApply(
+        VerbDependencies dependencies, ServedResource resource, ObjectNode config, WriteRequest.Patch patch) {
     private static final int ATTEMPTS = 5;
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
@@ -36,14 +37,15 @@ record ConvertedApply(VerbDependencies services, ServedResource resource, Object
     private CompletionStage<WriteResponse> write(int attempt) {
         return present()
                 .thenComposeAsync(
-                        current -> services.objects()
+                        current -> dependencies
+                                .objects()
                                 .write(new WriteRequest.Patch(
                                         patch.key(),
                                         patch.subresource(),
                                         patch.type(),
                                         Json.write(stored(current)),
                                         patch.options())),
-                        services.workers())
+                        dependencies.workers())
                 .exceptionallyCompose(failure -> attempt < ATTEMPTS && hasChanged(failure)
                         ? write(attempt + 1)
                         : CompletableFuture.failedFuture(failure));
@@ -51,7 +53,8 @@ record ConvertedApply(VerbDependencies services, ServedResource resource, Object
 
     /** The live object; null if there is none. */
     private CompletionStage<@Nullable StoredObject> present() {
-        return services.objects()
+        return dependencies
+                .objects()
                 .get(patch.key())
                 .exceptionallyCompose(failure ->
                         Failures.cause(failure) instanceof ApiException refusal && refusal.code() == NOT_FOUND

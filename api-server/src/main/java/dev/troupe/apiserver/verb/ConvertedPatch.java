@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * @param request the request of the client
  * @param patch the same as a write
  */
-record ConvertedPatch(VerbDependencies services, ApiRequest request, WriteRequest.Patch patch) {
+record ConvertedPatch(VerbDependencies dependencies, ApiRequest request, WriteRequest.Patch patch) {
     private static final int ATTEMPTS = 5;
     private static final int CONFLICT = 409;
 
@@ -31,13 +31,14 @@ record ConvertedPatch(VerbDependencies services, ApiRequest request, WriteReques
 
     private CompletionStage<WriteResponse> write(int attempt) {
         Conversion conversion = request.resource().conversion();
-        return services.objects()
+        return dependencies
+                .objects()
                 .get(patch.key())
                 .thenComposeAsync(
                         current -> conversion.changes(current)
                                 ? replace(current)
-                                : services.objects().write(patch),
-                        services.workers())
+                                : dependencies.objects().write(patch),
+                        dependencies.workers())
                 .exceptionallyCompose(failure -> attempt < ATTEMPTS && isConflict(failure)
                         ? write(attempt + 1)
                         : CompletableFuture.failedFuture(failure));
@@ -57,7 +58,8 @@ record ConvertedPatch(VerbDependencies services, ApiRequest request, WriteReques
         ObjectDecoder.Decoded checked =
                 request.resource().format().check(patched, patch.options().fieldValidation());
         ObjectNode stored = conversion.toStored(checked.object());
-        return services.objects()
+        return dependencies
+                .objects()
                 .write(new WriteRequest.Update(patch.key(), patch.subresource(), stored, patch.options()))
                 .thenApply(written -> new WriteResponse(
                         written.object(), written.outcome(), Warnings.join(checked.warnings(), written.warnings())));

@@ -24,19 +24,20 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Creates an object. */
 public final class CreateVerb implements AnsweringVerb {
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
 
-    public CreateVerb(VerbDependencies services) {
-        this.services = services;
+    public CreateVerb(VerbDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
         ServedResource resource = request.resource();
-        ResponseSerializer renderer =
-                services.renderers().choose(resource, request.headers().accept(), request.query(), request.caller());
-        WriteOptions options =
-                request.writeOptions("CreateOptions", false, services.clock().instant());
+        ResponseSerializer serializer = dependencies
+                .renderers()
+                .choose(resource, request.headers().accept(), request.query(), request.caller());
+        WriteOptions options = request.writeOptions(
+                "CreateOptions", false, dependencies.clock().instant());
         ObjectDecoder.Decoded decoded = Bodies.decode(request, options.fieldValidation());
         Bodies.placeInNamespace(
                 decoded.object(), request.info(), resource.kind().namespaced());
@@ -47,9 +48,9 @@ public final class CreateVerb implements AnsweringVerb {
         ObjectNode object = resource.conversion().toStored(decoded.object());
         return create(request, object, options)
                 .thenApplyAsync(
-                        written -> Answer.json(201, renderer.object(written.object()))
+                        written -> Answer.json(201, serializer.object(written.object()))
                                 .withWarnings(Warnings.join(decoded.warnings(), written.warnings())),
-                        services.converting(resource));
+                        dependencies.converting(resource));
     }
 
     private CompletionStage<WriteResponse> create(ApiRequest request, ObjectNode object, WriteOptions options) {
@@ -71,7 +72,7 @@ public final class CreateVerb implements AnsweringVerb {
             refuseName(kind, object, name);
         }
         ResourceKey key = kind.key(request.info().namespace(), name);
-        return services.objects().write(new WriteRequest.Create(key, object, options));
+        return dependencies.objects().write(new WriteRequest.Create(key, object, options));
     }
 
     /** Refuses invalid names before they could become the name of an entity. */
@@ -95,7 +96,8 @@ public final class CreateVerb implements AnsweringVerb {
         String name = GeneratedNames.after(prefix, ThreadLocalRandom.current());
         Bodies.metadata(named).put("name", name);
         ResourceKey key = request.resource().key(request.info().namespace(), name);
-        return services.objects()
+        return dependencies
+                .objects()
                 .write(new WriteRequest.Create(key, named, options))
                 .exceptionallyCompose(failure -> {
                     if (!isTaken(failure)) {

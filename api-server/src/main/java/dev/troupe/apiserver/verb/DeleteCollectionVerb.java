@@ -20,17 +20,18 @@ import java.util.concurrent.CompletionStage;
 public final class DeleteCollectionVerb implements AnsweringVerb {
     private static final int AT_ONCE = 16;
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final ListVerb lists;
 
-    public DeleteCollectionVerb(VerbDependencies services, ListVerb lists) {
-        this.services = services;
+    public DeleteCollectionVerb(VerbDependencies dependencies, ListVerb lists) {
+        this.dependencies = dependencies;
         this.lists = lists;
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        ResponseSerializer renderer = services.renderers()
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query());
         ListParameters parameters =
                 ListParameters.read(request.query(), false, request.resource().kind());
@@ -39,8 +40,8 @@ public final class DeleteCollectionVerb implements AnsweringVerb {
             List<StoredObject> deleted = new ArrayList<>();
             return deleteFrom(0, listing.objects(), request, deleted)
                     .thenApplyAsync(
-                            done -> Answer.json(200, renderer.list(new Page(listing.revision(), deleted, "", null))),
-                            services.workers());
+                            done -> Answer.json(200, serializer.list(new Page(listing.revision(), deleted, "", null))),
+                            dependencies.workers());
         });
     }
 
@@ -62,8 +63,8 @@ public final class DeleteCollectionVerb implements AnsweringVerb {
 
     private CompletionStage<StoredObject> delete(StoredObject object, ApiRequest request) {
         ResourceKey key = object.key();
-        WriteRequest deletion = DeleteVerb.deletion(services, request, key);
-        return services.objects().write(deletion).handle((written, failure) -> {
+        WriteRequest deletion = DeleteVerb.deletion(dependencies, request, key);
+        return dependencies.objects().write(deletion).handle((written, failure) -> {
             if (failure == null) {
                 return written.object();
             }

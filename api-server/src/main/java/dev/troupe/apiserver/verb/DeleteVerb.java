@@ -20,37 +20,39 @@ public final class DeleteVerb implements AnsweringVerb {
     private static final Set<String> RETURN_OBJECT =
             Set.of(Resources.PODS, Resources.RESOURCE_QUOTAS, Resources.SERVICE_ACCOUNTS, Resources.SERVICES);
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
 
-    public DeleteVerb(VerbDependencies services) {
-        this.services = services;
+    public DeleteVerb(VerbDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
         ResourceKey key = request.key();
         KindDefinition kind = request.resource().kind();
-        ResponseSerializer renderer = services.renderers()
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
-        return services.objects()
-                .write(deletion(services, request, key))
+        return dependencies
+                .objects()
+                .write(deletion(dependencies, request, key))
                 .thenApplyAsync(
                         written -> {
                             boolean gone = written.outcome() == WriteResponse.Outcome.DELETED;
                             Answer answer = gone && !RETURN_OBJECT.contains(kind.resource())
                                     ? Answer.json(200, success(kind, written))
-                                    : Answer.json(200, renderer.object(written.object()));
+                                    : Answer.json(200, serializer.object(written.object()));
                             return answer.withWarnings(written.warnings());
                         },
-                        services.converting(request.resource()));
+                        dependencies.converting(request.resource()));
     }
 
     /** The deletion of {@code key} with the options of the request. */
-    static WriteRequest.Delete deletion(VerbDependencies services, ApiRequest request, ResourceKey key) {
+    static WriteRequest.Delete deletion(VerbDependencies dependencies, ApiRequest request, ResourceKey key) {
         DeleteParameters parameters = DeleteParameters.read(
-                request.query(), request.body(), request.headers().contentType(), services.decoder());
-        WriteOptions options =
-                request.writeOptions("DeleteOptions", false, services.clock().instant());
+                request.query(), request.body(), request.headers().contentType(), dependencies.decoder());
+        WriteOptions options = request.writeOptions(
+                "DeleteOptions", false, dependencies.clock().instant());
         if (parameters.dryRun()) {
             options = options.asDryRun();
         }

@@ -10,30 +10,32 @@ import java.util.concurrent.CompletionStage;
 
 /** Reads one object: from its entity, or from this node's memory if the request contains a revision. */
 public final class GetVerb implements AnsweringVerb {
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
 
-    public GetVerb(VerbDependencies services) {
-        this.services = services;
+    public GetVerb(VerbDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        ResponseSerializer renderer = services.renderers()
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
-        return read(services, request)
+        return read(dependencies, request)
                 .thenApplyAsync(
-                        object -> Answer.json(200, renderer.object(object)), services.converting(request.resource()));
+                        object -> Answer.json(200, serializer.object(object)),
+                        dependencies.converting(request.resource()));
     }
 
     /** Reads the object with the requested revision. */
-    static CompletionStage<StoredObject> read(VerbDependencies services, ApiRequest request) {
+    static CompletionStage<StoredObject> read(VerbDependencies dependencies, ApiRequest request) {
         ResourceKey key = request.key();
         String version = request.query().text("resourceVersion");
         if (version.isEmpty()) {
-            return services.objects().get(key);
+            return dependencies.objects().get(key);
         }
         long revision = ListParameters.revision(version, request.resource().kind());
-        return ResourceVersionWait.reach(services.feed(), revision)
-                .thenApply(reached -> services.feed().find(key).orElseThrow(() -> ApiException.notFound(key)));
+        return ResourceVersionWait.reach(dependencies.feed(), revision)
+                .thenApply(reached -> dependencies.feed().find(key).orElseThrow(() -> ApiException.notFound(key)));
     }
 }

@@ -26,25 +26,26 @@ public final class ListVerb implements AnsweringVerb {
 
     private static final int GONE = 410;
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final Snapshots snapshots;
 
-    public ListVerb(VerbDependencies services) {
-        this.services = services;
-        this.snapshots = new Snapshots(services.feed(), services.workers());
+    public ListVerb(VerbDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.snapshots = new Snapshots(dependencies.feed(), dependencies.workers());
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        ResponseSerializer renderer = services.renderers()
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query());
         ListParameters parameters =
                 ListParameters.read(request.query(), false, request.resource().kind());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());
         return listing(request, parameters, selection)
                 .thenApplyAsync(
-                        listing -> Answer.json(200, renderer.list(page(listing, parameters, selection))),
-                        services.workers());
+                        listing -> Answer.json(200, serializer.list(page(listing, parameters, selection))),
+                        dependencies.workers());
     }
 
     /**
@@ -59,26 +60,26 @@ public final class ListVerb implements AnsweringVerb {
     CompletionStage<Found> listing(ApiRequest request, ListParameters parameters, Selection selection) {
         if (!parameters.continueToken().isEmpty()) {
             ContinueToken token = ContinueToken.decode(parameters.continueToken());
-            if (token.expired(services.clock().instant())
+            if (token.expired(dependencies.clock().instant())
                     || (token.revision() != ContinueToken.LATEST
-                            && !services.oldRevisions().mayContinue(request, token.revision()))) {
+                            && !dependencies.oldRevisions().mayContinue(request, token.revision()))) {
                 throw ApiException.expired(TOKEN_EXPIRED, token.inLatest().encode());
             }
             return token.revision() == ContinueToken.LATEST
-                    ? current(services.feed().catchUp(), selection, token)
+                    ? current(dependencies.feed().catchUp(), selection, token)
                     : snapshot(parameters, selection, token.revision(), token);
         }
         if (parameters.exact()) {
-            if (!services.oldRevisions().mayList(request, parameters.resourceVersion())) {
+            if (!dependencies.oldRevisions().mayList(request, parameters.resourceVersion())) {
                 throw ApiException.expired(REVISION_EXPIRED);
             }
-            return ResourceVersionWait.reach(services.feed(), parameters.resourceVersion())
+            return ResourceVersionWait.reach(dependencies.feed(), parameters.resourceVersion())
                     .thenCompose(reached -> snapshot(parameters, selection, parameters.resourceVersion(), null));
         }
         return current(
                 parameters.resourceVersionSent()
-                        ? ResourceVersionWait.reach(services.feed(), parameters.resourceVersion())
-                        : services.feed().catchUp(),
+                        ? ResourceVersionWait.reach(dependencies.feed(), parameters.resourceVersion())
+                        : dependencies.feed().catchUp(),
                 selection,
                 null);
     }
@@ -87,7 +88,7 @@ public final class ListVerb implements AnsweringVerb {
             CompletionStage<?> fresh, Selection selection, @Nullable ContinueToken token) {
         return fresh.thenApplyAsync(
                 reached -> {
-                    ChangeFeed.Listing listing = services.feed().list(selection.place());
+                    ChangeFeed.Listing listing = dependencies.feed().list(selection.place());
                     return new Found(
                             listing.revision(),
                             now(),
@@ -96,12 +97,12 @@ public final class ListVerb implements AnsweringVerb {
                                     : after(token, listing.objects(), selection),
                             true);
                 },
-                services.workers());
+                dependencies.workers());
     }
 
     private CompletionStage<Found> snapshot(
             ListParameters parameters, Selection selection, long revision, @Nullable ContinueToken token) {
-        if (revision > services.feed().head()) {
+        if (revision > dependencies.feed().head()) {
             return CompletableFuture.failedFuture(
                     ApiException.badRequest("continue key is not valid: it is from the future"));
         }
@@ -110,11 +111,11 @@ public final class ListVerb implements AnsweringVerb {
                     .at(selection.everything(), revision)
                     .thenApplyAsync(
                             objects -> new Found(revision, since(token), after(token, objects, selection), true),
-                            services.workers());
+                            dependencies.workers());
         } catch (ApiException e) {
             return e.code() == GONE
                     ? CompletableFuture.supplyAsync(
-                            () -> past(parameters, selection, revision, token), services.workers())
+                            () -> past(parameters, selection, revision, token), dependencies.workers())
                     : CompletableFuture.failedFuture(e);
         }
     }
@@ -124,7 +125,11 @@ public final class ListVerb implements AnsweringVerb {
         long most = parameters.limit() == 0 ? 0 : parameters.limit() + 1;
         try {
             List<StoredObject> objects = PastObjects.read(
-                    services.history(), selection.place(), revision, most, key -> token == null || token.precedes(key));
+                    dependencies.history(),
+                    selection.place(),
+                    revision,
+                    most,
+                    key -> token == null || token.precedes(key));
             return new Found(revision, since(token), objects, false);
         } catch (ApiException e) {
             if (e.code() != GONE) {
@@ -141,7 +146,7 @@ public final class ListVerb implements AnsweringVerb {
     }
 
     private long now() {
-        return services.clock().instant().getEpochSecond();
+        return dependencies.clock().instant().getEpochSecond();
     }
 
     private static List<StoredObject> after(

@@ -16,8 +16,8 @@ public final class LogVerb implements Verb {
     }
 
     @Override
-    public void serve(ApiRequest request, RequestContext exchange) {
+    public void serve(ApiRequest request, RequestContext requestContext) {
         String container = request.query().text("container");
-        streams.log(LogRequests.read(request.key(), container, request.query(), clock.instant()), exchange);
+        streams.log(LogRequests.read(request.key(), container, request.query(), clock.instant()), requestContext);
     }
 }

@@ -30,12 +30,12 @@ public final class PatchVerb implements AnsweringVerb {
     private static final String ACCEPTED_BY_CUSTOM =
             "application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml";
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final Authorizer authorizer;
 
     /** @param authorizer tells who may also create objects, by server-side apply */
-    public PatchVerb(VerbDependencies services, Authorizer authorizer) {
-        this.services = services;
+    public PatchVerb(VerbDependencies dependencies, Authorizer authorizer) {
+        this.dependencies = dependencies;
         this.authorizer = authorizer;
     }
 
@@ -43,14 +43,15 @@ public final class PatchVerb implements AnsweringVerb {
     public CompletionStage<Answer> answer(ApiRequest request) {
         ServedResource resource = request.resource();
         ResourceKey key = request.key();
-        ResponseSerializer renderer =
-                services.renderers().choose(resource, request.headers().accept(), request.query(), request.caller());
+        ResponseSerializer serializer = dependencies
+                .renderers()
+                .choose(resource, request.headers().accept(), request.query(), request.caller());
         PatchType type = type(request.headers().contentType());
         if (type == PatchType.STRATEGIC && resource.kind().custom() != null) {
             throw unknownFormat(ACCEPTED_BY_CUSTOM);
         }
         WriteOptions options = request.writeOptions(
-                "PatchOptions", type == PatchType.APPLY, services.clock().instant());
+                "PatchOptions", type == PatchType.APPLY, dependencies.clock().instant());
         ObjectDecoder.Decoded applied = type == PatchType.APPLY ? applied(request, options) : null;
         byte[] body = applied != null ? Json.write(applied.object()) : stored(request, type);
         List<String> warnings = applied != null ? applied.warnings() : List.of();
@@ -62,9 +63,9 @@ public final class PatchVerb implements AnsweringVerb {
                 type == PatchType.APPLY ? applying(request, options) : options);
         return write(request, applied == null ? null : applied.object(), patch)
                 .thenApplyAsync(
-                        written -> UpdateVerb.answer(renderer, written)
+                        written -> UpdateVerb.answer(serializer, written)
                                 .withWarnings(Warnings.join(warnings, written.warnings())),
-                        services.converting(resource));
+                        dependencies.converting(resource));
     }
 
     /** @param config the applied configuration, null for other patches */
@@ -73,11 +74,11 @@ public final class PatchVerb implements AnsweringVerb {
         ServedResource resource = request.resource();
         if (!resource.conversion().isSlow()
                 || config != null && !resource.conversion().changes()) {
-            return services.objects().write(patch);
+            return dependencies.objects().write(patch);
         }
         return config == null
-                ? new ConvertedPatch(services, request, patch).write()
-                : new ConvertedApply(services, resource, config, patch).write();
+                ? new ConvertedPatch(dependencies, request, patch).write()
+                : new ConvertedApply(dependencies, resource, config, patch).write();
     }
 
     /** The object's entity knows whether this creates it. */

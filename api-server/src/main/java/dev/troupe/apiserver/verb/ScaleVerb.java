@@ -23,20 +23,20 @@ import java.util.concurrent.CompletionStage;
 
 /** The subresource {@code scale}: the desired and current number of replicas, in the same format for all kinds. */
 public final class ScaleVerb implements AnsweringVerb {
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
 
-    public ScaleVerb(VerbDependencies services) {
-        this.services = services;
+    public ScaleVerb(VerbDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
         return switch (request.info().verb()) {
             case "get" ->
-                GetVerb.read(services, request)
+                GetVerb.read(dependencies, request)
                         .thenApplyAsync(
                                 object -> Answer.json(200, scale(request, object)),
-                                services.converting(request.resource()));
+                                dependencies.converting(request.resource()));
             case "update" -> update(request);
             case "patch" -> patch(request);
             default ->
@@ -47,7 +47,7 @@ public final class ScaleVerb implements AnsweringVerb {
     private CompletionStage<Answer> update(ApiRequest request) {
         WriteOptions options = options(request, "UpdateOptions");
         ObjectDecoder.Decoded decoded =
-                Bodies.decode(services.decoder(), request, Scales.SCHEMA, options.fieldValidation());
+                Bodies.decode(dependencies.decoder(), request, Scales.SCHEMA, options.fieldValidation());
         Bodies.checkName(decoded.object(), request.info());
         Bodies.placeInNamespace(decoded.object(), request.info(), true);
         return write(request, decoded.object(), options, decoded.warnings());
@@ -61,11 +61,13 @@ public final class ScaleVerb implements AnsweringVerb {
         WriteOptions options = options(request, "PatchOptions");
         ResourceKey key = request.key();
         List<String> complaints = complaints(type, request.body(), options.fieldValidation());
-        return services.objects()
+        return dependencies
+                .objects()
                 .get(key)
                 .thenComposeAsync(
                         object -> {
-                            ObjectDecoder.Decoded scale = services.decoder()
+                            ObjectDecoder.Decoded scale = dependencies
+                                    .decoder()
                                     .check(
                                             patched(scale(request, object), object.revision(), type, request.body()),
                                             Scales.SCHEMA,
@@ -73,7 +75,7 @@ public final class ScaleVerb implements AnsweringVerb {
                             Bodies.checkName(scale.object(), request.info());
                             return write(request, scale.object(), options, Warnings.join(complaints, scale.warnings()));
                         },
-                        services.converting(request.resource()));
+                        dependencies.converting(request.resource()));
     }
 
     /** The warnings for the client; throws 422 if the request must be refused. */
@@ -92,7 +94,8 @@ public final class ScaleVerb implements AnsweringVerb {
     /** Applying a Scale applies that one field of the object, and makes the manager its owner. */
     private CompletionStage<Answer> apply(ApiRequest request) {
         WriteOptions options = options(request, "PatchOptions");
-        ObjectDecoder.Decoded decoded = services.decoder()
+        ObjectDecoder.Decoded decoded = dependencies
+                .decoder()
                 .decode(request.body(), "application/apply-patch+yaml", Scales.SCHEMA, options.fieldValidation());
         ObjectNode scale = decoded.object();
         if (Json.text(Bodies.metadata(scale), "name").isEmpty()) {
@@ -101,12 +104,13 @@ public final class ScaleVerb implements AnsweringVerb {
         Bodies.checkName(scale, request.info());
         Bodies.placeInNamespace(scale, request.info(), true);
         byte[] config = Json.write(Scales.config(stored(request.resource()), scale));
-        return services.objects()
+        return dependencies
+                .objects()
                 .write(new WriteRequest.Patch(request.key(), "scale", WriteRequest.PatchType.APPLY, config, options))
                 .thenApplyAsync(
                         written -> Answer.json(200, scale(request, written.object()))
                                 .withWarnings(Warnings.join(decoded.warnings(), written.warnings())),
-                        services.converting(request.resource()));
+                        dependencies.converting(request.resource()));
     }
 
     /** The Scale of an object in the version of the request. */
@@ -147,16 +151,17 @@ public final class ScaleVerb implements AnsweringVerb {
 
     private CompletionStage<Answer> write(
             ApiRequest request, ObjectNode scale, WriteOptions options, List<String> warnings) {
-        return services.objects()
+        return dependencies
+                .objects()
                 .write(new WriteRequest.Update(request.key(), "scale", scale, options))
                 .thenApplyAsync(
                         written -> Answer.json(200, scale(request, written.object()))
                                 .withWarnings(Warnings.join(warnings, written.warnings())),
-                        services.converting(request.resource()));
+                        dependencies.converting(request.resource()));
     }
 
     private WriteOptions options(ApiRequest request, String kind) {
         return request.writeOptions(
-                kind, PatchVerb.isApply(request), services.clock().instant());
+                kind, PatchVerb.isApply(request), dependencies.clock().instant());
     }
 }

@@ -46,8 +46,8 @@ public final class StreamVerb implements Verb {
 
     /** WebSockets are opened by GET, for which the rule to {@code get} suffices; but they change the pod like a POST. */
     @Override
-    public void serve(ApiRequest request, RequestContext exchange) {
+    public void serve(ApiRequest request, RequestContext requestContext) {
         authorizer.check(request.caller(), request.info().as("create"), request.query());
-        streams.stream(reader.apply(request), exchange);
+        streams.stream(reader.apply(request), requestContext);
     }
 }

@@ -10,18 +10,20 @@ import java.util.concurrent.CompletionStage;
 public final class TokenVerb implements AnsweringVerb {
     private static final String SCHEMA = "io.k8s.api.authentication.v1.TokenRequest";
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
 
-    public TokenVerb(VerbDependencies services) {
-        this.services = services;
+    public TokenVerb(VerbDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
     public CompletionStage<Answer> answer(ApiRequest request) {
-        WriteOptions options =
-                request.writeOptions("CreateOptions", false, services.clock().instant());
-        ObjectDecoder.Decoded decoded = Bodies.decode(services.decoder(), request, SCHEMA, options.fieldValidation());
-        return services.objects()
+        WriteOptions options = request.writeOptions(
+                "CreateOptions", false, dependencies.clock().instant());
+        ObjectDecoder.Decoded decoded =
+                Bodies.decode(dependencies.decoder(), request, SCHEMA, options.fieldValidation());
+        return dependencies
+                .objects()
                 .write(new WriteRequest.Update(request.key(), "token", decoded.object(), options))
                 .thenApply(written -> Answer.json(201, written.object().tree()).withWarnings(decoded.warnings()));
     }

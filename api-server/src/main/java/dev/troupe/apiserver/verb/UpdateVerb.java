@@ -34,12 +34,12 @@ public final class UpdateVerb implements AnsweringVerb {
             Resources.RUNTIME_CLASSES,
             Resources.SERVICES);
 
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final Authorizer authorizer;
 
     /** @param authorizer tells who may also create objects */
-    public UpdateVerb(VerbDependencies services, Authorizer authorizer) {
-        this.services = services;
+    public UpdateVerb(VerbDependencies dependencies, Authorizer authorizer) {
+        this.dependencies = dependencies;
         this.authorizer = authorizer;
     }
 
@@ -47,23 +47,24 @@ public final class UpdateVerb implements AnsweringVerb {
     public CompletionStage<Answer> answer(ApiRequest request) {
         ServedResource resource = request.resource();
         ResourceKey key = request.key();
-        ResponseSerializer renderer =
-                services.renderers().choose(resource, request.headers().accept(), request.query(), request.caller());
-        WriteOptions options =
-                request.writeOptions("UpdateOptions", false, services.clock().instant());
+        ResponseSerializer serializer = dependencies
+                .renderers()
+                .choose(resource, request.headers().accept(), request.query(), request.caller());
+        WriteOptions options = request.writeOptions(
+                "UpdateOptions", false, dependencies.clock().instant());
         ObjectDecoder.Decoded decoded = decode(request, options);
         ObjectNode object = resource.conversion().toStored(decoded.object());
         String subresource = request.info().subresource();
         CompletionStage<WriteResponse> updated =
-                services.objects().write(new WriteRequest.Update(key, subresource, object, options));
+                dependencies.objects().write(new WriteRequest.Update(key, subresource, object, options));
         if (subresource.isEmpty() && CREATED_IF_MISSING.contains(key.resource())) {
             updated = updated.exceptionallyCompose(failure ->
                     is(failure, "NotFound") ? create(request, options) : CompletableFuture.failedFuture(failure));
         }
         return updated.thenApplyAsync(
                 written ->
-                        answer(renderer, written).withWarnings(Warnings.join(decoded.warnings(), written.warnings())),
-                services.converting(resource));
+                        answer(serializer, written).withWarnings(Warnings.join(decoded.warnings(), written.warnings())),
+                dependencies.converting(resource));
     }
 
     private static ObjectDecoder.Decoded decode(ApiRequest request, WriteOptions options) {
@@ -81,14 +82,15 @@ public final class UpdateVerb implements AnsweringVerb {
 
     private CompletionStage<WriteResponse> create(ApiRequest request, WriteOptions options) {
         ResourceKey key = request.key();
-        return CompletableFuture.supplyAsync(() -> newObject(request, options), services.workers())
-                .thenCompose(object -> services.objects().write(new WriteRequest.Create(key, object, options)))
+        return CompletableFuture.supplyAsync(() -> newObject(request, options), dependencies.workers())
+                .thenCompose(object -> dependencies.objects().write(new WriteRequest.Create(key, object, options)))
                 .exceptionallyComposeAsync(
                         failure -> is(failure, "AlreadyExists") // another client was faster
-                                ? services.objects()
+                                ? dependencies
+                                        .objects()
                                         .write(new WriteRequest.Update(key, "", object(request, options), options))
                                 : CompletableFuture.failedFuture(failure),
-                        services.workers());
+                        dependencies.workers());
     }
 
     /** @throws ApiException 409 if the client means a certain object, 403 if it may not create one */
@@ -110,8 +112,8 @@ public final class UpdateVerb implements AnsweringVerb {
     }
 
     /** 201 if the write created the object, else 200. */
-    static Answer answer(ResponseSerializer renderer, WriteResponse written) {
+    static Answer answer(ResponseSerializer serializer, WriteResponse written) {
         int code = written.outcome() == WriteResponse.Outcome.CREATED ? 201 : 200;
-        return Answer.json(code, renderer.object(written.object()));
+        return Answer.json(code, serializer.object(written.object()));
     }
 }

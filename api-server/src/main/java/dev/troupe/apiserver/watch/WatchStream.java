@@ -24,10 +24,10 @@ final class WatchStream {
     /** The time limit for the last bookmark. */
     private static final int FAREWELL_MILLIS = 1000;
 
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final Context context;
     private final WatchTransport transport;
-    private final ResponseSerializer renderer;
+    private final ResponseSerializer serializer;
     private final boolean bookmarks;
     private final WatchQueue queue;
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -42,15 +42,15 @@ final class WatchStream {
 
     /** @param bookmarks whether the client wants them */
     WatchStream(
-            RequestContext exchange,
-            ResponseSerializer renderer,
+            RequestContext requestContext,
+            ResponseSerializer serializer,
             WatchTransport transport,
             boolean bookmarks,
             WatchSettings settings) {
-        this.exchange = exchange;
-        this.context = exchange.context();
+        this.requestContext = requestContext;
+        this.context = requestContext.context();
         this.transport = transport;
-        this.renderer = renderer;
+        this.serializer = serializer;
         this.bookmarks = bookmarks;
         this.queue = new WatchQueue(settings.queueEvents(), this::wake);
     }
@@ -58,8 +58,8 @@ final class WatchStream {
     /** Starts the timers. */
     void open(long timeoutSeconds, WatchSettings settings) {
         // Sending the existing objects counts as a request, but a slow client must not occupy the place for long.
-        exchange.turn().answer(0, exchange.turn()::over);
-        exchange.turn().answered(); // the client's speed determines the server's
+        requestContext.turn().answer(0, requestContext.turn()::over);
+        requestContext.turn().answered(); // the client's speed determines the server's
         Vertx vertx = context.owner();
         endTimer = vertx.setTimer(timeoutSeconds * MILLIS, timer -> farewell());
         if (bookmarks) {
@@ -89,7 +89,7 @@ final class WatchStream {
 
     /** Sends the client the reason for the end of the watch in an ERROR event; may run on any thread. */
     void fail(Throwable failure) {
-        ApiException refusal = exchange.refusal(failure);
+        ApiException refusal = requestContext.refusal(failure);
         EventLoop.run(context, () -> {
             if (!closed) {
                 transport.add("ERROR", Json.write(refusal.toStatus()));
@@ -138,7 +138,7 @@ final class WatchStream {
     private void append(WatchQueue.Item item) {
         switch (item) {
             case WatchQueue.Item.Event(Change change) -> {
-                transport.add(change.type().name(), renderer.event(change.object(), firstEvent));
+                transport.add(change.type().name(), serializer.event(change.object(), firstEvent));
                 firstEvent = false;
             }
             case WatchQueue.Item.Bookmark bookmark -> appendBookmark(bookmark);
@@ -148,14 +148,14 @@ final class WatchStream {
     private void appendBookmark(WatchQueue.Item.Bookmark bookmark) {
         boolean internal = false;
         if (bookmark.initialEventsEnd()) {
-            internal = !exchange.query().flag("sendInitialEvents");
+            internal = !requestContext.query().flag("sendInitialEvents");
         } else if (catchUpBookmark) {
             catchUpBookmark = false;
             internal = true;
-            exchange.turn().over();
+            requestContext.turn().over();
         }
         if (bookmarks && !internal) {
-            transport.add("BOOKMARK", renderer.bookmark(bookmark.revision(), bookmark.initialEventsEnd()));
+            transport.add("BOOKMARK", serializer.bookmark(bookmark.revision(), bookmark.initialEventsEnd()));
         }
         finished = ending && !internal;
     }
@@ -190,7 +190,7 @@ final class WatchStream {
 
     private void close() {
         closed = true;
-        exchange.turn().over();
+        requestContext.turn().over();
         ChangeFeed.Subscription current = subscription;
         if (current != null) {
             current.close();

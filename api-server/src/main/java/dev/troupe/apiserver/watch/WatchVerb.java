@@ -25,30 +25,32 @@ import org.jspecify.annotations.Nullable;
  * event in the stream.
  */
 public final class WatchVerb implements Verb {
-    private final VerbDependencies services;
+    private final VerbDependencies dependencies;
     private final WatchSettings settings;
 
-    public WatchVerb(VerbDependencies services, WatchSettings settings) {
-        this.services = services;
+    public WatchVerb(VerbDependencies dependencies, WatchSettings settings) {
+        this.dependencies = dependencies;
         this.settings = settings;
     }
 
     @Override
-    public void serve(ApiRequest request, RequestContext exchange) {
-        ResponseSerializer renderer = services.renderers()
+    public void serve(ApiRequest request, RequestContext requestContext) {
+        ResponseSerializer serializer = dependencies
+                .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query());
         Renderers.checkStream(request.headers().accept());
         ListParameters parameters =
                 ListParameters.read(request.query(), true, request.resource().kind());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());
         long timeoutSeconds = timeoutSeconds(request.query().number("timeoutSeconds"));
-        WatchFormat format = services.renderers()
+        WatchFormat format = dependencies
+                        .renderers()
                         .inProtobuf(request.resource(), request.headers().accept())
                 ? WatchFormat.PROTOBUF
                 : WatchFormat.JSON;
         boolean bookmarks = request.query().flag("allowWatchBookmarks");
-        open(exchange, format)
-                .map(transport -> new WatchStream(exchange, renderer, transport, bookmarks, settings))
+        open(requestContext, format)
+                .map(transport -> new WatchStream(requestContext, serializer, transport, bookmarks, settings))
                 .onSuccess(stream -> {
                     stream.open(timeoutSeconds, settings);
                     try {
@@ -57,15 +59,15 @@ public final class WatchVerb implements Verb {
                         stream.fail(e);
                     }
                 })
-                .onFailure(failure -> exchange.fail(
+                .onFailure(failure -> requestContext.fail(
                         ApiException.badRequest("invalid WebSocket handshake: " + Failures.text(failure))));
     }
 
-    private static Future<WatchTransport> open(RequestContext exchange, WatchFormat format) {
-        return WebSockets.isAskedFor(exchange.request())
-                ? WebSocketTransport.open(exchange, format)
+    private static Future<WatchTransport> open(RequestContext requestContext, WatchFormat format) {
+        return WebSockets.isAskedFor(requestContext.request())
+                ? WebSocketTransport.open(requestContext, format)
                 : Future.succeededFuture(
-                        ChunkedTransport.open(exchange.request().response(), format));
+                        ChunkedTransport.open(requestContext.request().response(), format));
     }
 
     private void subscribe(WatchStream stream, ApiRequest request, ListParameters parameters, Selection selection) {
@@ -77,7 +79,7 @@ public final class WatchVerb implements Verb {
                                 stream.fail(failure);
                             } else {
                                 stream.subscribe(
-                                        services.feed(),
+                                        dependencies.feed(),
                                         selection.place(),
                                         from,
                                         queue -> conversion.isSlow()
@@ -87,11 +89,11 @@ public final class WatchVerb implements Verb {
                                                         queue,
                                                         new ConvertedChanges.End(stream::fail, stream::cut),
                                                         settings.queueEvents(),
-                                                        services.workers())
+                                                        dependencies.workers())
                                                 : queue);
                             }
                         },
-                        services.workers());
+                        dependencies.workers());
     }
 
     private long timeoutSeconds(@Nullable Long asked) {
@@ -103,7 +105,7 @@ public final class WatchVerb implements Verb {
 
     /** The revision to subscribe from; 0 starts with the existing objects. */
     private CompletionStage<Long> start(ApiRequest request, ListParameters parameters) {
-        ChangeFeed feed = services.feed();
+        ChangeFeed feed = dependencies.feed();
         long asked = parameters.resourceVersion();
         boolean initial = request.query().has("sendInitialEvents") ? parameters.sendInitialEvents() : asked == 0;
         CompletionStage<?> fresh;
@@ -118,7 +120,7 @@ public final class WatchVerb implements Verb {
             if (initial) {
                 return 0L;
             }
-            if (asked > 0 && !services.oldRevisions().mayContinue(request, asked)) {
+            if (asked > 0 && !dependencies.oldRevisions().mayContinue(request, asked)) {
                 throw ApiException.expired("too old resource version: " + asked + " (" + feed.head() + ')');
             }
             return asked > 0 ? asked : feed.head();

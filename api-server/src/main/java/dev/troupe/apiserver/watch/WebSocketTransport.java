@@ -31,10 +31,10 @@ final class WebSocketTransport implements WatchTransport {
     }
 
     /** Accepts the client's upgrade; fails if its handshake is invalid or it has left. */
-    static Future<WatchTransport> open(RequestContext exchange, WatchFormat format) {
-        HttpConnection connection = exchange.request().connection();
-        return WebSockets.acceptAnyProtocol(exchange.request())
-                .map(socket -> new WebSocketTransport(exchange.context().owner(), connection, socket, format));
+    static Future<WatchTransport> open(RequestContext requestContext, WatchFormat format) {
+        HttpConnection connection = requestContext.request().connection();
+        return WebSockets.acceptAnyProtocol(requestContext.request())
+                .map(socket -> new WebSocketTransport(requestContext.context().owner(), connection, socket, format));
     }
 
     @Override

@@ -105,7 +105,7 @@ final class NarrowRolesTest {
         server.history.objects.addAll(List.of(map, secret));
         server.history.states.put(4L, List.of());
         for (StoredObject object : server.history.objects) {
-            server.history.entries.add(new JournalEntry(ChangeType.CREATED, ObjectEvent.untold(), object));
+            server.history.entries.add(new JournalEntry(ChangeType.CREATED, ObjectEvent.unknown(), object));
         }
         assertThat(asBob("/troupe/replay").statusCode()).isEqualTo(403);
         allow("{\"nonResourceURLs\":[\"/troupe/*\"],\"verbs\":[\"get\"]}");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests, watches and nodes after the revocation of a certificate. */
 final class RevokedCertificateTest {
     private static final String PODS = "/api/v1/pods";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private ServerFixture server;
 
@@ -53,7 +53,7 @@ final class RevokedCertificateTest {
     }
 
     private void awaitRefusal(HttpClient client) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class) // a request on the connection that is being closed
                 .untilAsserted(() -> assertThat(status(client)).isEqualTo(401));
     }
@@ -75,11 +75,11 @@ final class RevokedCertificateTest {
                         .body();
                 Revocation revocation = Revocation.of(lost.certificate(), Instant.now());
                 server.cluster.create(RevocationList.configMap(List.of(revocation)));
-                await("the end of the watch").atMost(PATIENCE).until(() -> ended(watch));
+                await("the end of the watch").atMost(TIMEOUT).until(() -> ended(watch));
                 awaitRefusal(thief);
                 assertThat(status(bob)).isEqualTo(200);
                 server.cluster.remove(RevocationList.KEY);
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(status(thief)).isEqualTo(200));
             }
         }

@@ -66,7 +66,7 @@ final class RightsForThePastTest {
 
     /** Adds a change to the history, with the state after it. */
     private StoredObject record(StoredObject object) {
-        JournalEntry entry = new JournalEntry(ChangeType.UPDATED, ObjectEvent.untold(), object);
+        JournalEntry entry = new JournalEntry(ChangeType.UPDATED, ObjectEvent.unknown(), object);
         entry.committedAt(object.revision());
         server.history.entries.add(entry);
         server.history.states.put(

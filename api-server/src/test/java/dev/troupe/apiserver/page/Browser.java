@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A page in a real browser, Chromium without a window, which is driven by the DevTools protocol. */
 final class Browser implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path profile;
     private final Process process;
@@ -51,7 +51,7 @@ final class Browser implements AutoCloseable {
         devTools = http.newWebSocketBuilder()
                 .buildAsync(
                         URI.create(
-                                await().atMost(PATIENCE).ignoreExceptions().until(this::target, url -> !url.isEmpty())),
+                                await().atMost(TIMEOUT).ignoreExceptions().until(this::target, url -> !url.isEmpty())),
                         new Receiver())
                 .join();
     }
@@ -139,7 +139,7 @@ final class Browser implements AutoCloseable {
         request.set("params", params);
         devTools.sendText(request.toString(), true).join();
         try {
-            JsonNode answer = answers.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            JsonNode answer = answers.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (answer == null || answer.path("result").has("exceptionDetails")) {
                 throw new AssertionError(method + ' ' + params + ": " + answer);
             }
@@ -152,7 +152,7 @@ final class Browser implements AutoCloseable {
 
     /** Waits until the page contains a text. */
     void awaitText(String text) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> evaluate("document.body?.innerText ?? ''").asText(), shown -> shown.contains(text));
     }
 

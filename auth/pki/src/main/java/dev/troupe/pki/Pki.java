@@ -63,14 +63,14 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
         DurableFiles.createDirectories(directory);
         CertificateAuthority authority = authority(directory, now);
         IdentityFile[] opened = new IdentityFile[2];
-        alone(directory, () -> {
+        withLock(directory, () -> {
             Set<String> wanted = new LinkedHashSet<>(SERVICE_NAMES);
             wanted.addAll(SERVICE_ADDRESSES);
             Stream.concat(names.stream(), addresses.stream())
                     .map(CertificateAuthority::plain)
                     .forEach(wanted::add);
-            opened[0] = kept(directory, "server", before -> server(before, authority, wanted, now));
-            opened[1] = kept(
+            opened[0] = loadOrRenew(directory, "server", before -> server(before, authority, wanted, now));
+            opened[1] = loadOrRenew(
                     directory,
                     "admin",
                     before -> before != null && !RotationDeadline.isDue(before.certificate(), now)
@@ -82,9 +82,9 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
 
     /** Creates a new administrator's certificate in the directory if the current one is one of {@code refused}. */
     public void replaceAdmin(Path directory, Predicate<X509Certificate> refused, Instant now) throws IOException {
-        alone(
+        withLock(
                 directory,
-                () -> kept(
+                () -> loadOrRenew(
                         directory,
                         "admin",
                         before -> before != null && !refused.test(before.certificate())
@@ -98,7 +98,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
     }
 
     /** Runs the operation while no other node of this machine uses this directory's certificates. */
-    public static void alone(Path directory, Work work) throws IOException {
+    public static void withLock(Path directory, Work work) throws IOException {
         synchronized (Pki.class) { // the file lock below applies to the whole JVM
             try (FileChannel key = FileChannel.open(directory.resolve("ca.key"), StandardOpenOption.WRITE);
                     FileLock held = key.lock()) {
@@ -111,7 +111,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
      * The key pair with this name after {@code renewal}, which receives the existing one, or null if it is missing or
      * damaged.
      */
-    private static IdentityFile kept(Path directory, String name, UnaryOperator<@Nullable Identity> renewal)
+    private static IdentityFile loadOrRenew(Path directory, String name, UnaryOperator<@Nullable Identity> renewal)
             throws IOException {
         Path certificate = directory.resolve(name + ".crt");
         Path key = directory.resolve(name + ".key");

@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 /** The requests of a training run: a little of everything that a cluster does in its first minute. */
 final class TrainingWorkload {
     private static final int CLIENTS = 16;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
@@ -116,7 +116,7 @@ final class TrainingWorkload {
 
     private void send(String method, String path, String body, String type) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .method(
                         method,
                         body.isEmpty()
@@ -137,7 +137,7 @@ final class TrainingWorkload {
 
     /** Repeats the request while the node is too slow for it. */
     private void send(HttpRequest request) throws IOException, InterruptedException {
-        ElasticDeadline deadline = ElasticDeadline.after(PATIENCE);
+        ElasticDeadline deadline = ElasticDeadline.after(TIMEOUT);
         for (boolean repeated = false; ; repeated = true) {
             HttpResponse<String> response = null;
             try {

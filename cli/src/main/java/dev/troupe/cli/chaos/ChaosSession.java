@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** One run of a plan that fits its cluster. */
 public final class ChaosSession {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final int RADIX = 36;
 
@@ -92,7 +92,7 @@ public final class ChaosSession {
                     limits,
                     new ClusterFaults(local, cluster, open, objects, history),
                     cluster::down,
-                    PATIENCE,
+                    RECOVERY_TIMEOUT,
                     progress);
             CountDownLatch over = new CountDownLatch(1);
             Thread atSignal = new Thread(() -> stop(over), "chaos-stop");
@@ -146,7 +146,7 @@ public final class ChaosSession {
                     .map(server -> new Connection(cluster.administrator(), List.of(server), 0))
                     .toList();
             try (ClusterHealth health = new ClusterHealth(servers, cluster.nodes(), objects, history)) {
-                amiss = health.await(PATIENCE);
+                amiss = health.await(RECOVERY_TIMEOUT);
             }
         }
         List<Violation> lost = new ArrayList<>();

@@ -103,8 +103,8 @@ public final class CheckCommand implements Callable<Integer> {
         }
         System.out.printf(
                 "%d passed, %d failed, %d not applicable%n",
-                count.getOrDefault(State.HOLDS, 0),
-                count.getOrDefault(State.FALLS_SHORT, 0),
-                count.getOrDefault(State.DOES_NOT_APPLY, 0));
+                count.getOrDefault(State.PASSED, 0),
+                count.getOrDefault(State.FAILED, 0),
+                count.getOrDefault(State.NOT_APPLICABLE, 0));
     }
 }

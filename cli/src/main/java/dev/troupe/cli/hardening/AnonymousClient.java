@@ -46,9 +46,9 @@ public final class AnonymousClient implements AutoCloseable {
             socket.setEnabledProtocols(new String[] {"TLSv1.2"});
             socket.setEnabledCipherSuites(WEAK_SUITES);
             socket.startHandshake();
-            return Finding.fallsShort(server + " accepts " + socket.getSession().getCipherSuite());
+            return Finding.failed(server + " accepts " + socket.getSession().getCipherSuite());
         } catch (SSLHandshakeException refused) {
-            return Finding.holds(server + " refuses suites with CBC");
+            return Finding.passed(server + " refuses suites with CBC");
         }
     }
 

@@ -15,24 +15,24 @@ final class ApiRows {
     static final List<BenchmarkRow> ROWS = List.of(
             new BenchmarkRow(
                     "1.2.1", "requests without credentials are refused", node -> refuses(node, "/api/v1/namespaces")),
-            BenchmarkRow.by("1.2.2", "no file of passwords or tokens", Finding.holds("there is no such setting")),
+            BenchmarkRow.by("1.2.2", "no file of passwords or tokens", Finding.passed("there is no such setting")),
             api("1.2.3", "Services cannot claim external addresses", ApiRows::externalAddresses),
             BenchmarkRow.by(
                     "1.2.4",
                     "the API presents a certificate to nodes",
-                    Finding.holds("nodes accept requests only by mutual TLS; row 4.2.1 checks that")),
+                    Finding.passed("nodes accept requests only by mutual TLS; row 4.2.1 checks that")),
             BenchmarkRow.by(
                     "1.2.5",
                     "the API checks nodes' certificates",
-                    Finding.holds("a node must present a certificate of the cluster's CA for its address")),
+                    Finding.passed("a node must present a certificate of the cluster's CA for its address")),
             new BenchmarkRow("1.2.6", "requests need authorization", node -> refuses(node, "/api/v1/secrets")),
             BenchmarkRow.by(
                     "1.2.7",
                     "nodes are limited to their own pods",
-                    Finding.holds("Kubernetes' rules for nodes are built in and cannot be turned off")),
+                    Finding.passed("Kubernetes' rules for nodes are built in and cannot be turned off")),
             api("1.2.8", "roles control access (RBAC)", ApiRows::roles),
-            BenchmarkRow.by("1.2.9", "events have a rate limit", Finding.fallsShort("there is no such limit")),
-            BenchmarkRow.by("1.2.10", "admission is on", Finding.holds("there is no setting that turns it off")),
+            BenchmarkRow.by("1.2.9", "events have a rate limit", Finding.failed("there is no such limit")),
+            BenchmarkRow.by("1.2.10", "admission is on", Finding.passed("there is no setting that turns it off")),
             new BenchmarkRow(
                     "1.2.11",
                     "images are always pulled",
@@ -42,23 +42,23 @@ final class ApiRows {
             BenchmarkRow.by(
                     "1.2.14",
                     "nodes change only their own objects",
-                    Finding.holds("NodeRestriction is built in and cannot be turned off")),
+                    Finding.passed("NodeRestriction is built in and cannot be turned off")),
             api("1.2.15", "the API server has no profiling", api -> lacks(api, "/debug/pprof/")),
-            BenchmarkRow.by("1.2.20", "requests have a time limit", Finding.holds("a minute, as in Kubernetes")),
+            BenchmarkRow.by("1.2.20", "requests have a time limit", Finding.passed("a minute, as in Kubernetes")),
             BenchmarkRow.by(
                     "1.2.21",
                     "tokens of deleted accounts are refused",
-                    Finding.holds("each request looks for the account, and for the pod of a pod's token")),
+                    Finding.passed("each request looks for the account, and for the pod of a pod's token")),
             BenchmarkRow.by(
                     "1.2.22",
                     "tokens are signed with a key of their own",
-                    Finding.holds("one that is replaced every three months")),
+                    Finding.passed("one that is replaced every three months")),
             new BenchmarkRow("1.2.23", "the database is reached by TLS", DatabaseRows::encrypted),
-            api("1.2.24", "the API has a certificate", api -> Finding.holds("it answers by TLS as " + api.server())),
+            api("1.2.24", "the API has a certificate", api -> Finding.passed("it answers by TLS as " + api.server())),
             BenchmarkRow.by(
                     "1.2.25",
                     "clients are authenticated by certificates",
-                    Finding.holds("those of the cluster's CA, in pki/ca.crt")),
+                    Finding.passed("those of the cluster's CA, in pki/ca.crt")),
             new BenchmarkRow("1.2.26", "the database's certificate is checked", DatabaseRows::verified),
             new BenchmarkRow("1.2.27", "Secrets are encrypted in the database", ApiRows::encryption),
             new BenchmarkRow("1.2.28", "by a current provider", ApiRows::encryption),
@@ -68,37 +68,37 @@ final class ApiRows {
                     node -> node.administrator() == null
                             ? NO_API
                             : node.stranger().ciphers(node.administrator().server())),
-            BenchmarkRow.by("1.2.30", "tokens are not extended", Finding.holds("they expire when their request says")),
+            BenchmarkRow.by("1.2.30", "tokens are not extended", Finding.passed("they expire when their request says")),
             BenchmarkRow.by(
                     "1.3.1",
                     "ended pods are removed above a limit",
-                    Finding.holds("troupe.terminated-pod-gc-threshold is the limit")),
+                    Finding.passed("troupe.terminated-pod-gc-threshold is the limit")),
             BenchmarkRow.without("1.3.2", "the controller manager has no profiling", ONE_PROCESS),
             BenchmarkRow.by(
                     "1.3.3",
                     "each controller has its own permissions",
-                    Finding.holds("each writes as a service account of kube-system, limited by its own ClusterRole")),
+                    Finding.passed("each writes as a service account of kube-system, limited by its own ClusterRole")),
             BenchmarkRow.by(
                     "1.3.4",
                     "the controller manager has a key for tokens",
-                    Finding.holds("in the Secret kube-system/troupe-service-account-keys")),
+                    Finding.passed("in the Secret kube-system/troupe-service-account-keys")),
             api("1.3.5", "pods are given the CA's certificate", ApiRows::authorityForPods),
             BenchmarkRow.by(
                     "1.3.6",
                     "nodes' serving certificates are renewed",
-                    Finding.holds("by the node, while it runs, a month before they expire")),
+                    Finding.passed("by the node, while it runs, a month before they expire")),
             BenchmarkRow.without("1.3.7", "the controller manager listens on 127.0.0.1", ONE_PROCESS),
             BenchmarkRow.without("1.4.1", "the scheduler has no profiling", ONE_PROCESS),
             BenchmarkRow.without("1.4.2", "the scheduler listens on 127.0.0.1", ONE_PROCESS),
             BenchmarkRow.by(
                     "3.1.1",
                     "people show something else than certificates",
-                    Finding.fallsShort("the administrator has a certificate; it can be revoked")),
+                    Finding.failed("the administrator has a certificate; it can be revoked")),
             BenchmarkRow.without("3.1.2", "people show no service account's token", "a choice of the administrator"),
             BenchmarkRow.by(
                     "3.1.3",
                     "users do not log in with bootstrap tokens",
-                    Finding.holds("a bootstrap token only allows a machine to join")));
+                    Finding.passed("a bootstrap token only allows a machine to join")));
 
     private ApiRows() {}
 

@@ -41,7 +41,7 @@ final class AuditRows {
             request("create", "", Resources.SERVICES, "proxy"));
 
     static final List<BenchmarkRow> ROWS = List.of(
-            row("1.2.16", "there is an audit log", settings -> Finding.holds("it is " + settings.logFile())),
+            row("1.2.16", "there is an audit log", settings -> Finding.passed("it is " + settings.logFile())),
             row(
                     "1.2.17",
                     "the audit log is kept for 30 days",
@@ -63,7 +63,7 @@ final class AuditRows {
             row(
                     "3.2.1",
                     "there is an audit policy",
-                    settings -> Finding.holds("it is " + settings.policyFile().orElseThrow())),
+                    settings -> Finding.passed("it is " + settings.policyFile().orElseThrow())),
             row("3.2.2", "the audit policy covers what matters", AuditRows::coverage));
 
     private AuditRows() {}
@@ -76,7 +76,7 @@ final class AuditRows {
     static Finding look(Config config, Function<AuditSettings, Finding> rule) {
         AuditSettings settings = AuditSettings.from(config);
         return settings.policyFile().isEmpty()
-                ? Finding.fallsShort("troupe.api.audit.policy-file is not set, so no audit log is written")
+                ? Finding.failed("troupe.api.audit.policy-file is not set, so no audit log is written")
                 : rule.apply(settings);
     }
 
@@ -86,7 +86,7 @@ final class AuditRows {
         try {
             policy = PolicyFile.read(settings.policyFile().orElseThrow());
         } catch (IllegalArgumentException e) {
-            return Finding.fallsShort(Failures.text(e));
+            return Finding.failed(Failures.text(e));
         }
         List<String> gaps = new ArrayList<>();
         for (RequestInfo request : CONFIDENTIAL) {
@@ -99,8 +99,8 @@ final class AuditRows {
                 .forEach(request -> gaps.add(request.verb() + ' ' + request.resource()
                         + (request.subresource().isEmpty() ? "" : '/' + request.subresource()) + " is not logged"));
         return gaps.isEmpty()
-                ? Finding.holds("it logs access to Secrets, changes of pods, and commands in them")
-                : Finding.fallsShort(String.join("; ", gaps));
+                ? Finding.passed("it logs access to Secrets, changes of pods, and commands in them")
+                : Finding.failed(String.join("; ", gaps));
     }
 
     private static RequestInfo request(String verb, String group, String resource, String subresource) {

@@ -43,7 +43,7 @@ public final class Benchmark {
         try {
             return row.rule().look(node);
         } catch (IOException e) {
-            return Finding.fallsShort("cannot be checked: " + Failures.text(e));
+            return Finding.failed("cannot be checked: " + Failures.text(e));
         }
     }
 }

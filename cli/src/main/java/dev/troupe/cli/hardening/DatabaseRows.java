@@ -41,7 +41,7 @@ final class DatabaseRows {
     private static Finding authority(NodeUnderCheck node) throws IOException {
         Finding verified = verified(node);
         Matcher named = ROOT_CERTIFICATE.matcher(node.settings().getString(SETTING));
-        if (verified.state() != Finding.State.HOLDS || !named.find()) {
+        if (verified.state() != Finding.State.PASSED || !named.find()) {
             return verified;
         }
         boolean same = Files.mismatch(Path.of(named.group(1)), node.pki().resolve("ca.crt")) < 0;

@@ -78,8 +78,8 @@ final class FileRules {
             }
             complaints.removeIf(String::isEmpty);
             return complaints.isEmpty()
-                    ? Finding.holds((files.size() == 1 ? files.getFirst() + ": " : files.size() + " files: ") + good)
-                    : Finding.fallsShort(String.join("; ", complaints));
+                    ? Finding.passed((files.size() == 1 ? files.getFirst() + ": " : files.size() + " files: ") + good)
+                    : Finding.failed(String.join("; ", complaints));
         };
     }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.cli.hardening;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * The result of a row of the benchmark for a node.
  *
@@ -7,11 +9,14 @@ package dev.troupe.cli.hardening;
  */
 public record Finding(State state, String reason) {
 
-    /** Whether a node fulfils a row. */
+    /** Whether a node fulfils a row. Scripts read the names in the JSON output, so they stay. */
     public enum State {
-        HOLDS("passed"),
-        FALLS_SHORT("failed"),
-        DOES_NOT_APPLY("not applicable");
+        @JsonProperty("HOLDS")
+        PASSED("passed"),
+        @JsonProperty("FALLS_SHORT")
+        FAILED("failed"),
+        @JsonProperty("DOES_NOT_APPLY")
+        NOT_APPLICABLE("not applicable");
 
         private final String text;
 
@@ -25,20 +30,20 @@ public record Finding(State state, String reason) {
         }
     }
 
-    static Finding holds(String reason) {
-        return new Finding(State.HOLDS, reason);
+    static Finding passed(String reason) {
+        return new Finding(State.PASSED, reason);
     }
 
-    static Finding fallsShort(String reason) {
-        return new Finding(State.FALLS_SHORT, reason);
+    static Finding failed(String reason) {
+        return new Finding(State.FAILED, reason);
     }
 
     static Finding doesNotApply(String reason) {
-        return new Finding(State.DOES_NOT_APPLY, reason);
+        return new Finding(State.NOT_APPLICABLE, reason);
     }
 
     /** Passed if {@code good}. */
     static Finding of(boolean good, String reason) {
-        return good ? holds(reason) : fallsShort(reason);
+        return good ? passed(reason) : failed(reason);
     }
 }

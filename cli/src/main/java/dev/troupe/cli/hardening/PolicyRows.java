@@ -20,11 +20,11 @@ final class PolicyRows {
             BenchmarkRow.by(
                     "5.1.7",
                     "system:masters is not used",
-                    Finding.fallsShort("the administrator's kubeconfig is of that group")),
+                    Finding.failed("the administrator's kubeconfig is of that group")),
             BenchmarkRow.by(
                     "5.2.1",
                     "an admission plugin checks pods",
-                    Finding.holds("Pod Security, by the labels of namespaces")),
+                    Finding.passed("Pod Security, by the labels of namespaces")),
             refused("5.2.2", "no privileged containers", "", "\"privileged\":true"),
             refused("5.2.3", "no pods in the host's PID namespace", "\"hostPID\":true", ""),
             refused("5.2.4", "no pods with the host's IPC", "\"hostIPC\":true", ""),
@@ -41,11 +41,11 @@ final class PolicyRows {
                     ""),
             refused("5.2.12", "no host ports", "\"hostPort\"", ""),
             BenchmarkRow.by(
-                    "5.3.1", "NetworkPolicies are supported", Finding.holds("each node enforces them by nftables")),
+                    "5.3.1", "NetworkPolicies are supported", Finding.passed("each node enforces them by nftables")),
             api("5.3.2", "every namespace has a NetworkPolicy", PolicyRows::networkPolicies),
             api("5.4.1", "Secrets are files, not variables", PolicyRows::secretVariables),
             BenchmarkRow.without("5.4.2", "Secrets lie outside the cluster", CHOICE),
-            BenchmarkRow.by("5.5.1", "the origin of images is checked", Finding.fallsShort("there is no such check")),
+            BenchmarkRow.by("5.5.1", "the origin of images is checked", Finding.failed("there is no such check")),
             api("5.6.1", "namespaces separate applications", PolicyRows::namespaces),
             new BenchmarkRow("5.6.2", "pods get a seccomp profile", AgentRows::seccomp),
             BenchmarkRow.without("5.6.3", "pods have a security context", CHOICE),

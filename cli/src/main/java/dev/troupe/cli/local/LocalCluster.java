@@ -112,9 +112,9 @@ public final class LocalCluster {
      * its bridge, which is also that of the bridge's network namespace.
      */
     public String prepare(Spec spec) {
-        LocalNetworkBridge underlay = new LocalNetworkBridge(state().orElseGet(() -> make(spec)));
-        underlay.create();
-        return underlay.bridge();
+        LocalNetworkBridge networkBridge = new LocalNetworkBridge(state().orElseGet(() -> make(spec)));
+        networkBridge.create();
+        return networkBridge.bridge();
     }
 
     /**
@@ -131,37 +131,37 @@ public final class LocalCluster {
                     + "; that cannot be changed, but troupe down --purge removes it with all its data");
         }
         cluster.write(directory.state());
-        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
         // The slow steps of a new cluster.
         AtomicReference<Pki> pki = new AtomicReference<>();
         together(List.of(
-                () -> connect(cluster, underlay),
+                () -> connect(cluster, networkBridge),
                 () -> pki.set(writeCredentials(cluster)),
                 () -> cluster.databaseHost()
-                        .ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).prepare())));
+                        .ifPresent(host -> new LocalDatabase(directory, cluster, host, networkBridge).prepare())));
         cluster.nodes()
-                .forEach(configure(cluster, underlay, Objects.requireNonNull(pki.get()))
-                        .andThen(start(cluster, underlay)));
+                .forEach(configure(cluster, networkBridge, Objects.requireNonNull(pki.get()))
+                        .andThen(start(cluster, networkBridge)));
         for (NodeState node : cluster.nodes()) {
-            new NodeStart(directory, new NodeProcess(directory, cluster, node, underlay), node, say).await();
+            new NodeStart(directory, new NodeProcess(directory, cluster, node, networkBridge), node, say).await();
         }
     }
 
-    private void connect(ClusterState cluster, LocalNetworkBridge underlay) {
-        underlay.create();
+    private void connect(ClusterState cluster, LocalNetworkBridge networkBridge) {
+        networkBridge.create();
         if (!cluster.isolated()) {
-            new LocalNat(cluster, underlay).create().forEach(say);
+            new LocalNat(cluster, networkBridge).create().forEach(say);
         }
     }
 
     /** Starts the database that nodes share, if there is one; returns a function that writes a node's configuration. */
-    Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge underlay) {
-        return configure(cluster, underlay, writeCredentials(cluster));
+    Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge networkBridge) {
+        return configure(cluster, networkBridge, writeCredentials(cluster));
     }
 
-    private Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge underlay, Pki pki) {
+    private Consumer<NodeState> configure(ClusterState cluster, LocalNetworkBridge networkBridge, Pki pki) {
         DatabaseAddress database = cluster.databaseHost()
-                .map(host -> new LocalDatabase(directory, cluster, host, underlay).start(pki.authority()))
+                .map(host -> new LocalDatabase(directory, cluster, host, networkBridge).start(pki.authority()))
                 .orElse(null);
         return node -> {
             directory.createNode(node.name());
@@ -172,8 +172,8 @@ public final class LocalCluster {
         };
     }
 
-    private Consumer<NodeState> start(ClusterState cluster, LocalNetworkBridge underlay) {
-        return node -> new NodeProcess(directory, cluster, node, underlay).start();
+    private Consumer<NodeState> start(ClusterState cluster, LocalNetworkBridge networkBridge) {
+        return node -> new NodeProcess(directory, cluster, node, networkBridge).start();
     }
 
     /** One node of the cluster, to stop and start it, or to simulate failures. */
@@ -212,9 +212,9 @@ public final class LocalCluster {
 
     /** Starts a node that does not run, and returns when it is Ready. */
     void start(ClusterState cluster, NodeState node) {
-        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
-        configure(cluster, underlay).andThen(start(cluster, underlay)).accept(node);
-        new NodeStart(directory, new NodeProcess(directory, cluster, node, underlay), node, say).await();
+        LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
+        configure(cluster, networkBridge).andThen(start(cluster, networkBridge)).accept(node);
+        new NodeStart(directory, new NodeProcess(directory, cluster, node, networkBridge), node, say).await();
     }
 
     ClusterState make(Spec spec) {
@@ -277,21 +277,21 @@ public final class LocalCluster {
             say.accept("there is no cluster in " + directory.root());
             return;
         }
-        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
         // Announce it to all before any stops, so that none waits for another to take over its shards.
-        cluster.nodes().forEach(node -> new NodeProcess(directory, cluster, node, underlay).announceDown());
-        together(cluster, node -> new NodeProcess(directory, cluster, node, underlay).stop());
+        cluster.nodes().forEach(node -> new NodeProcess(directory, cluster, node, networkBridge).announceDown());
+        together(cluster, node -> new NodeProcess(directory, cluster, node, networkBridge).stop());
         together(cluster, node -> {
             new NodeCleanup(directory, cluster, node).stop();
-            new NodeProcess(directory, cluster, node, underlay).endWatchdog();
+            new NodeProcess(directory, cluster, node, networkBridge).endWatchdog();
         });
         ControlGroups.removeTree(Path.of(NodeConfiguration.cgroupRoot(cluster)));
-        cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).stop());
+        cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, networkBridge).stop());
         ControlGroups.removeTree(Path.of(NodeConfiguration.nodesCgroup(cluster)));
         if (!cluster.isolated()) {
-            new LocalNat(cluster, underlay).remove();
+            new LocalNat(cluster, networkBridge).remove();
         }
-        underlay.remove();
+        networkBridge.remove();
     }
 
     private static void together(ClusterState cluster, Consumer<NodeState> act) {
@@ -332,16 +332,16 @@ public final class LocalCluster {
     /** The current state of the nodes. */
     public List<NodeStatus> nodes() {
         return state().map(cluster -> {
-                    LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+                    LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
                     return cluster.nodes().stream()
-                            .map(node -> status(cluster, node, underlay))
+                            .map(node -> status(cluster, node, networkBridge))
                             .toList();
                 })
                 .orElse(List.of());
     }
 
-    private NodeStatus status(ClusterState cluster, NodeState node, LocalNetworkBridge underlay) {
-        NodeProcess process = new NodeProcess(directory, cluster, node, underlay);
+    private NodeStatus status(ClusterState cluster, NodeState node, LocalNetworkBridge networkBridge) {
+        NodeProcess process = new NodeProcess(directory, cluster, node, networkBridge);
         return new NodeStatus(
                 node.name(),
                 process.running().map(ProcessHandle::pid).orElse(0L),

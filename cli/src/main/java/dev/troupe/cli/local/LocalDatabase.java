@@ -32,13 +32,13 @@ public final class LocalDatabase {
     private final ClusterDirectory directory;
     private final ClusterState cluster;
     private final NodeState host;
-    private final LocalNetworkBridge underlay;
+    private final LocalNetworkBridge bridge;
 
-    LocalDatabase(ClusterDirectory directory, ClusterState cluster, NodeState host, LocalNetworkBridge underlay) {
+    LocalDatabase(ClusterDirectory directory, ClusterState cluster, NodeState host, LocalNetworkBridge bridge) {
         this.directory = directory;
         this.cluster = cluster;
         this.host = host;
-        this.underlay = underlay;
+        this.bridge = bridge;
     }
 
     private Path data() {
@@ -127,7 +127,7 @@ public final class LocalDatabase {
                 certificate(),
                 key(),
                 directory.pki().resolve("ca.crt"),
-                underlay.namespaceFile(host));
+                bridge.namespaceFile(host));
         try {
             EmbeddedPostgres server = EmbeddedPostgres.startExposed(settings(), exposure);
             ProcessHandle.of(server.pid()).ifPresent(process -> NodeConfiguration.prefer(cluster, process));

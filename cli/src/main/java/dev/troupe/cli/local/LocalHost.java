@@ -9,12 +9,12 @@ import java.util.List;
 public final class LocalHost {
     private final ClusterState cluster;
     private final NodeState host;
-    private final LocalNetworkBridge underlay;
+    private final LocalNetworkBridge bridge;
 
     LocalHost(ClusterState cluster, NodeState host) {
         this.cluster = cluster;
         this.host = host;
-        this.underlay = new LocalNetworkBridge(cluster);
+        this.bridge = new LocalNetworkBridge(cluster);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class LocalHost {
     }
 
     private List<String> inside(NodeState where, String... command) {
-        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", underlay.namespace(where)));
+        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", bridge.namespace(where)));
         line.addAll(List.of(command));
         return line;
     }

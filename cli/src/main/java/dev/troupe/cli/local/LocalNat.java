@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
  */
 final class LocalNat {
     private final ClusterState cluster;
-    private final LocalNetworkBridge underlay;
+    private final LocalNetworkBridge networkBridge;
 
-    LocalNat(ClusterState cluster, LocalNetworkBridge underlay) {
+    LocalNat(ClusterState cluster, LocalNetworkBridge networkBridge) {
         this.cluster = cluster;
-        this.underlay = underlay;
+        this.networkBridge = networkBridge;
     }
 
     private String table() {
@@ -53,7 +53,7 @@ final class LocalNat {
                 ip saddr %2$s oifname != "%3$s" masquerade
               }
             %4$s}
-            """.formatted(table(), cluster.subnet(), underlay.bridge(), guard);
+            """.formatted(table(), cluster.subnet(), networkBridge.bridge(), guard);
     }
 
     /** Returns what still blocks packets, a sentence each. */
@@ -61,11 +61,11 @@ final class LocalNat {
         SortedSet<String> devices = Forwarding.devices(cluster.id());
         Command.runWithInput(List.of("nft", "-f", "-"), ruleset(devices));
         Forwarding.enable(cluster.id(), devices);
-        return OtherFirewalls.open(FirewallExceptions.from(underlay.bridge()));
+        return OtherFirewalls.open(FirewallExceptions.from(networkBridge.bridge()));
     }
 
     void remove() {
-        OtherFirewalls.close(FirewallExceptions.from(underlay.bridge()));
+        OtherFirewalls.close(FirewallExceptions.from(networkBridge.bridge()));
         Command.attempt(List.of("nft", "delete", "table", "ip", table()));
         Forwarding.restore(cluster.id());
     }

@@ -18,18 +18,18 @@ public final class LocalNode {
     private final ClusterDirectory directory;
     private final ClusterState cluster;
     private final NodeState node;
-    private final LocalNetworkBridge underlay;
+    private final LocalNetworkBridge bridge;
 
     LocalNode(LocalCluster local, ClusterDirectory directory, ClusterState cluster, NodeState node) {
         this.local = local;
         this.directory = directory;
         this.cluster = cluster;
         this.node = node;
-        this.underlay = new LocalNetworkBridge(cluster);
+        this.bridge = new LocalNetworkBridge(cluster);
     }
 
     private NodeProcess process() {
-        return new NodeProcess(directory, cluster, node, underlay);
+        return new NodeProcess(directory, cluster, node, bridge);
     }
 
     /** Stops the JVM in order: it leaves the cluster and hands over its shards. Its containers keep running. */
@@ -39,14 +39,14 @@ public final class LocalNode {
 
     /** Simulates a power failure: disconnects the node, and ends JVM, runtime and containers at once. */
     public void kill() {
-        underlay.plug(node, false);
+        bridge.plug(node, false);
         process().kill();
         new NodeCleanup(directory, cluster, node).stop();
     }
 
     /** Starts it, connected to the network; returns when it is Ready. */
     public void start() {
-        underlay.plug(node, true);
+        bridge.plug(node, true);
         local.start(cluster, node);
     }
 
@@ -66,7 +66,7 @@ public final class LocalNode {
      * @throws IllegalStateException if it fails, with its last message
      */
     public String run(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("nsenter", "--net=" + underlay.namespaceFile(node)));
+        List<String> command = new ArrayList<>(List.of("nsenter", "--net=" + bridge.namespaceFile(node)));
         command.addAll(Installation.current().command(arguments));
         Subprocess.Result result;
         try {
@@ -103,12 +103,12 @@ public final class LocalNode {
 
     /** Disconnects the node from the network without notice. */
     public void partition() {
-        underlay.plug(node, false);
+        bridge.plug(node, false);
     }
 
     /** Connects the node to the network again. */
     public void heal() {
-        underlay.plug(node, true);
+        bridge.plug(node, true);
     }
 
     /** Whether it has the address that moves between the nodes. */
@@ -118,7 +118,7 @@ public final class LocalNode {
 
     /** Whether one of its devices has the address. */
     public boolean holds(String address) {
-        return Command.ip("local", List.of("-n", underlay.namespace(node), "addr", "show"))
+        return Command.ip("local", List.of("-n", bridge.namespace(node), "addr", "show"))
                 .contains(address);
     }
 }

@@ -57,27 +57,27 @@ public final class LocalRestoration {
     public String restore(Source source, LocalCluster.Spec spec) {
         LocalCluster local = new LocalCluster(directory, System.err::println);
         ClusterState cluster = local.state().orElseGet(() -> local.make(spec));
-        LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        LocalNetworkBridge bridge = new LocalNetworkBridge(cluster);
         for (NodeState node : cluster.nodes()) {
-            if (new NodeProcess(directory, cluster, node, underlay).running().isPresent()) {
+            if (new NodeProcess(directory, cluster, node, bridge).running().isPresent()) {
                 throw new IllegalStateException(node.name() + " runs; stop the cluster first, with troupe down");
             }
         }
-        underlay.create();
+        bridge.create();
         try {
             NodeState node = cluster.nodes().getFirst();
-            local.configure(cluster, underlay).accept(node);
-            return run(commandLine(underlay, node, source));
+            local.configure(cluster, bridge).accept(node);
+            return run(commandLine(bridge, node, source));
         } finally {
-            cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, underlay).stop());
-            underlay.remove();
+            cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, bridge).stop());
+            bridge.remove();
         }
     }
 
-    private List<String> commandLine(LocalNetworkBridge underlay, NodeState node, Source source) {
+    private List<String> commandLine(LocalNetworkBridge bridge, NodeState node, Source source) {
         List<String> command = new ArrayList<>(List.of(
                 "nsenter",
-                "--net=" + underlay.namespaceFile(node),
+                "--net=" + bridge.namespaceFile(node),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JvmOptions.forNode(Path.of(System.getProperty("troupe.home", ".")), 1));
         command.addAll(List.of(

@@ -30,13 +30,13 @@ final class NodeProcess {
     private final ClusterDirectory directory;
     private final ClusterState cluster;
     private final NodeState node;
-    private final LocalNetworkBridge underlay;
+    private final LocalNetworkBridge bridge;
 
-    NodeProcess(ClusterDirectory directory, ClusterState cluster, NodeState node, LocalNetworkBridge underlay) {
+    NodeProcess(ClusterDirectory directory, ClusterState cluster, NodeState node, LocalNetworkBridge bridge) {
         this.directory = directory;
         this.cluster = cluster;
         this.node = node;
-        this.underlay = underlay;
+        this.bridge = bridge;
     }
 
     /** The running JVM; a pid that another program has reused is detected. */
@@ -117,7 +117,7 @@ final class NodeProcess {
     private List<String> commandLine() {
         List<String> command = new ArrayList<>(List.of(
                 "nsenter",
-                "--net=" + underlay.namespaceFile(node),
+                "--net=" + bridge.namespaceFile(node),
                 "setsid",
                 "bash",
                 directory.watchdog().toString(),

@@ -37,16 +37,16 @@ final class AuditRowsTest {
                 .matcher(Files.readString(Path.of("../docs/security.md")));
         assertThat(example.find()).isTrue();
         Config config = config(example.group(1));
-        assertThat(AuditRows.look(config, AuditRows::coverage).state()).isEqualTo(State.HOLDS);
+        assertThat(AuditRows.look(config, AuditRows::coverage).state()).isEqualTo(State.PASSED);
         assertThat(AuditRows.look(ConfigFactory.defaultReference(), AuditRows::coverage)
                         .state())
-                .isEqualTo(State.FALLS_SHORT);
+                .isEqualTo(State.FAILED);
     }
 
     @Test
     void gapsAreNamed() throws IOException {
         assertThat(coverage("- {level: None, resources: [{resources: [pods/exec]}]}\n- {level: Request}"))
-                .isEqualTo(Finding.fallsShort("the content of secrets is logged; the content of configmaps is logged;"
+                .isEqualTo(Finding.failed("the content of secrets is logged; the content of configmaps is logged;"
                         + " the content of tokenreviews is logged; create pods/exec is not logged"));
         assertThat(coverage("- {level: Metadata, verb: [get]}").reason())
                 .contains("policy.yaml is invalid: rules[0].verb: unknown field");

@@ -86,8 +86,7 @@ class RoleRowsTest {
     void findsWhoMayChangeAKind(String id, String group, String resource, String verb) throws Exception {
         rule = """
                 {"apiGroups":["%s"],"resources":["%s"],"verbs":["%s"]}""".formatted(group, resource, verb);
-        assertThat(look(id))
-                .isEqualTo(Finding.fallsShort("users, groups and accounts with this permission: binder, jane"));
+        assertThat(look(id)).isEqualTo(Finding.failed("users, groups and accounts with this permission: binder, jane"));
     }
 
     @Test
@@ -95,15 +94,14 @@ class RoleRowsTest {
         rule = """
                 {"apiGroups":[""],"resources":["persistentvolumes"],"verbs":["create"]}""";
         labels = "\"kubernetes.io/bootstrapping\":\"rbac-defaults\"";
-        assertThat(look("5.1.9"))
-                .isEqualTo(Finding.fallsShort("users, groups and accounts with this permission: jane"));
+        assertThat(look("5.1.9")).isEqualTo(Finding.failed("users, groups and accounts with this permission: jane"));
     }
 
     @Test
     void readersAreNotCounted() throws Exception {
         rule = """
                 {"apiGroups":["*"],"resources":["*"],"verbs":["get","list","watch"]}""";
-        assertThat(look("5.1.9")).isEqualTo(Finding.holds("users, groups and accounts with this permission: none"));
-        assertThat(look("5.1.12")).isEqualTo(Finding.holds("users, groups and accounts with this permission: none"));
+        assertThat(look("5.1.9")).isEqualTo(Finding.passed("users, groups and accounts with this permission: none"));
+        assertThat(look("5.1.12")).isEqualTo(Finding.passed("users, groups and accounts with this permission: none"));
     }
 }

@@ -25,11 +25,11 @@ class ITLocalHost {
             "jdbc:postgresql://nowhere/none",
             List.of(ONE, TWO, THREE),
             LocalNetwork.USUAL);
-    private final LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+    private final LocalNetworkBridge bridge = new LocalNetworkBridge(cluster);
 
     @BeforeEach
     void make() {
-        underlay.create();
+        bridge.create();
         // This fills all ARP tables.
         assertThat(reaches(ONE, TWO)).isTrue();
         assertThat(reaches(TWO, ONE)).isTrue();
@@ -38,11 +38,11 @@ class ITLocalHost {
 
     @AfterEach
     void remove() {
-        underlay.remove();
+        bridge.remove();
     }
 
     private String inside(NodeState where, String... command) {
-        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", underlay.namespace(where)));
+        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", bridge.namespace(where)));
         line.addAll(List.of(command));
         return Command.attempt(line).output();
     }

@@ -133,7 +133,7 @@ class ITLocalNat {
                 "jdbc:postgresql://nowhere/none",
                 List.of(ONE, TWO),
                 LocalNetwork.USUAL);
-        private final LocalNetworkBridge underlay = new LocalNetworkBridge(cluster);
+        private final LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
 
         public static void main(String... firewall) {
             new Host().run(firewall[0]);
@@ -142,18 +142,18 @@ class ITLocalNat {
         /** Released versions had the bridge on the host, and so the nodes' ends too. */
         private void continueWithABridgeOnTheHost() {
             List<String> before = traces();
-            Command.run(List.of("ip", "link", "add", "name", underlay.bridge(), "type", "bridge"));
-            Command.run(List.of("ip", "addr", "add", "10.251.78.1/24", "dev", underlay.bridge()));
-            Command.run(List.of("ip", "link", "set", underlay.bridge(), "up"));
-            underlay.create();
-            assertThat(Command.run(List.of("ip", "link", "show", "master", underlay.bridge())))
-                    .contains(underlay.leg(ONE), underlay.leg(TWO));
+            Command.run(List.of("ip", "link", "add", "name", networkBridge.bridge(), "type", "bridge"));
+            Command.run(List.of("ip", "addr", "add", "10.251.78.1/24", "dev", networkBridge.bridge()));
+            Command.run(List.of("ip", "link", "set", networkBridge.bridge(), "up"));
+            networkBridge.create();
+            assertThat(Command.run(List.of("ip", "link", "show", "master", networkBridge.bridge())))
+                    .contains(networkBridge.leg(ONE), networkBridge.leg(TWO));
             assertThat(reaches(TWO.address())).as("node-2").isTrue();
-            underlay.plug(TWO, false);
-            assertThat(Command.run(List.of("ip", "link", "show", underlay.leg(TWO))))
+            networkBridge.plug(TWO, false);
+            assertThat(Command.run(List.of("ip", "link", "show", networkBridge.leg(TWO))))
                     .contains("state DOWN");
-            underlay.plug(TWO, true);
-            underlay.remove();
+            networkBridge.plug(TWO, true);
+            networkBridge.remove();
             assertThat(traces()).isEqualTo(before);
         }
 
@@ -183,8 +183,8 @@ class ITLocalNat {
                 default -> Command.runWithInput(List.of(firewall + "-restore"), DOCKER);
             }
             List<String> before = traces();
-            underlay.create();
-            LocalNat uplink = new LocalNat(cluster, underlay);
+            networkBridge.create();
+            LocalNat uplink = new LocalNat(cluster, networkBridge);
             uplink.create().forEach(System.out::println);
             uplink.create();
             assertThat(reaches(TWO.address())).as("node-2").isTrue();
@@ -193,7 +193,7 @@ class ITLocalNat {
             }
             assertThat(traces()).isNotEqualTo(before);
             uplink.remove();
-            underlay.remove();
+            networkBridge.remove();
             assertThat(traces()).isEqualTo(before);
         }
 
@@ -218,20 +218,20 @@ class ITLocalNat {
             }
             List<String> before = traces();
             assertThat(reaches("side1", "198.51.2.2")).isEqualTo(router);
-            underlay.create();
-            LocalNat uplink = new LocalNat(cluster, underlay);
+            networkBridge.create();
+            LocalNat uplink = new LocalNat(cluster, networkBridge);
             for (int times = 0; times < 2; times++) {
                 assertThat(uplink.create()).isEmpty();
                 assertThat(reaches("side1", "198.51.2.2"))
                         .as("from side to side")
                         .isEqualTo(router);
-                assertThat(reaches(underlay.namespace(ONE), "198.51.2.2"))
+                assertThat(reaches(networkBridge.namespace(ONE), "198.51.2.2"))
                         .as("from a node")
                         .isTrue();
                 assertThat(reaches("side1", ONE.address())).as("to a node").isTrue();
             }
             uplink.remove();
-            underlay.remove();
+            networkBridge.remove();
             assertThat(traces()).isEqualTo(before);
             assertThat(reaches("side1", "198.51.2.2")).isEqualTo(router);
         }
@@ -241,7 +241,7 @@ class ITLocalNat {
         }
 
         private boolean reaches(String address) {
-            return reaches(underlay.namespace(ONE), address);
+            return reaches(networkBridge.namespace(ONE), address);
         }
 
         private static boolean reaches(String from, String address) {

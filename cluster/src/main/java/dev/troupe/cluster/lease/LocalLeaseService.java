@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 /** Renews workers' leases through this control node's renewer. */
 public final class LocalLeaseService implements NodeLeaseService {
     /** Shorter than a worker's timeout, so that it receives a refusal. */
-    private static final Duration PATIENCE = Duration.ofMillis(800);
+    private static final Duration TIMEOUT = Duration.ofMillis(800);
 
     private final ActorSystem<?> system;
     private final ActorRef<NodeLeaseRenewer.Command> renewer;
@@ -37,7 +37,7 @@ public final class LocalLeaseService implements NodeLeaseService {
         return AskPattern.<NodeLeaseRenewer.Command, Duration>ask(
                         renewer,
                         replyTo -> new NodeLeaseRenewer.RenewWorker(node, replyTo),
-                        PATIENCE,
+                        TIMEOUT,
                         system.scheduler())
                 .exceptionally(refused -> {
                     throw new CompletionException(

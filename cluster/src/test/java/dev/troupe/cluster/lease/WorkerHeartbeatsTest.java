@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class WorkerHeartbeatsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration GRACE = Duration.ofSeconds(60);
 
     private final AtomicLong nanos =
@@ -21,7 +21,7 @@ class WorkerHeartbeatsTest {
     }
 
     private Optional<NodeReachability> presence() {
-        return sightings.presence("w1", PATIENCE, GRACE);
+        return sightings.presence("w1", TIMEOUT, GRACE);
     }
 
     @Test

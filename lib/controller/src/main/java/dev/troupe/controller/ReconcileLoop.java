@@ -76,7 +76,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     }
 
     /** A controller that runs beside the entity of its object. */
-    public static Behavior<SelfChanged> beside(
+    public static Behavior<SelfChanged> forObject(
             ResourceKey key, Controller.Context context, ObjectReconciler reconciler) {
         return Behaviors.transformMessages(
                 SelfChanged.class,

@@ -68,31 +68,35 @@ public final class MetricsAnswer {
      *
      * @param more metrics that are computed only for the response
      */
-    public static Answer ofControlNode(RequestContext exchange, Collection<MetricSnapshot> more) {
-        return ofProcess(exchange, name -> Stream.of(AGENT, CONTAINERS, PROBES).noneMatch(name::startsWith), more);
+    public static Answer ofControlNode(RequestContext requestContext, Collection<MetricSnapshot> more) {
+        return ofProcess(
+                requestContext, name -> Stream.of(AGENT, CONTAINERS, PROBES).noneMatch(name::startsWith), more);
     }
 
     /** The metrics of this process' node agent, and {@code more}. */
-    public static Answer ofAgent(RequestContext exchange, Collection<MetricSnapshot> more) {
+    public static Answer ofAgent(RequestContext requestContext, Collection<MetricSnapshot> more) {
         return ofProcess(
-                exchange, name -> name.startsWith(AGENT) || SHARED.stream().anyMatch(name::startsWith), more);
+                requestContext,
+                name -> name.startsWith(AGENT) || SHARED.stream().anyMatch(name::startsWith),
+                more);
     }
 
     /** What this node's containers use. */
-    public static Answer ofContainers(RequestContext exchange) {
-        return of(exchange, new MetricSnapshots(registered(name -> name.startsWith(CONTAINERS))));
+    public static Answer ofContainers(RequestContext requestContext) {
+        return of(requestContext, new MetricSnapshots(registered(name -> name.startsWith(CONTAINERS))));
     }
 
     /** The results of this node's probes. */
-    public static Answer ofProbes(RequestContext exchange) {
-        return of(exchange, new MetricSnapshots(registered(name -> name.startsWith(PROBES))));
+    public static Answer ofProbes(RequestContext requestContext) {
+        return of(requestContext, new MetricSnapshots(registered(name -> name.startsWith(PROBES))));
     }
 
-    private static Answer ofProcess(RequestContext exchange, Predicate<String> names, Collection<MetricSnapshot> more) {
+    private static Answer ofProcess(
+            RequestContext requestContext, Predicate<String> names, Collection<MetricSnapshot> more) {
         List<MetricSnapshot> all = new ArrayList<>(more);
         all.add(BUILD);
         all.addAll(registered(names));
-        return of(exchange, new MetricSnapshots(all));
+        return of(requestContext, new MetricSnapshots(all));
     }
 
     /** The registry filters only collectors that tell their name in advance. */
@@ -103,8 +107,9 @@ public final class MetricsAnswer {
     }
 
     /** Exactly these metrics. */
-    public static Answer of(RequestContext exchange, MetricSnapshots metrics) {
-        ExpositionFormatWriter format = FORMATS.findWriter(exchange.request().getHeader("Accept"));
+    public static Answer of(RequestContext requestContext, MetricSnapshots metrics) {
+        ExpositionFormatWriter format =
+                FORMATS.findWriter(requestContext.request().getHeader("Accept"));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try {
             format.write(body, metrics);

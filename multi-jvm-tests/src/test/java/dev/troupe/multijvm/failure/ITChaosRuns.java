@@ -30,8 +30,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ITChaosRuns {
-    private static final Duration IMPATIENCE = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private ClusterDirectory directory;
     private LocalCluster cluster;
@@ -45,7 +45,7 @@ class ITChaosRuns {
         cluster = new LocalCluster(directory, System.err::println);
         cluster.up(new LocalCluster.Spec(1, "embedded", "simulated", true));
         kubectl = Kubectl.of(directory.kubeconfig());
-        api = Api.of(directory.kubeconfig(), IMPATIENCE);
+        api = Api.of(directory.kubeconfig(), SHORT_TIMEOUT);
         kubectl.run("create", "deployment", "web", "--image=nginx:1.14.2", "--replicas=2");
         kubectl.run("rollout", "status", "deployment/web", "--timeout=60s");
         server = serve();
@@ -95,7 +95,7 @@ class ITChaosRuns {
     /** The status when it has this phase. A node may start slowly on a busy machine. */
     private JsonNode awaitPhase(String name, String phase) {
         return await(name + " is " + phase)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(
                         () -> api.get(path(name)).json().path("status"),

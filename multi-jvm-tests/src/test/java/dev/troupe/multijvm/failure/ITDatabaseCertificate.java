@@ -41,7 +41,7 @@ class ITDatabaseCertificate {
             LocalDatabase.renewCertificate(directory, authority, now);
 
             awaitTrue("a new one", () -> served.end().isAfter(now.plus(Duration.ofDays(300))));
-            Api api = Api.of(cluster.kubeconfig(), SeveralNodes.PATIENCE);
+            Api api = Api.of(cluster.kubeconfig(), SeveralNodes.TIMEOUT);
             assertThat(api.post("/api/v1/namespaces/default/configmaps", "{\"metadata\":{\"name\":\"a\"}}")
                             .code())
                     .isEqualTo(201);

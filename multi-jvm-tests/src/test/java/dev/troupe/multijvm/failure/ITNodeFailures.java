@@ -1,6 +1,6 @@
 package dev.troupe.multijvm.failure;
 
-import static dev.troupe.multijvm.SeveralNodes.PATIENCE;
+import static dev.troupe.multijvm.SeveralNodes.TIMEOUT;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ITNodeFailures {
-    private static final Duration IMPATIENCE = Duration.ofSeconds(3);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
 
     /** How often all nodes are restarted, one after the other. */
     private static final int ROLLS = Integer.getInteger("troupe.rolls", 1);
@@ -70,7 +70,7 @@ class ITNodeFailures {
     void start() throws IOException {
         System.out.println("ITNodeFailures: seed " + seed);
         cluster = ClusterUnderTest.start(3);
-        api = Api.of(cluster.kubeconfig(), IMPATIENCE);
+        api = Api.of(cluster.kubeconfig(), SHORT_TIMEOUT);
         kubectl = Kubectl.of(cluster.kubeconfig());
         shared = Files.createDirectory(cluster.directory().resolve("shared"));
         kubectl.run(
@@ -299,7 +299,7 @@ class ITNodeFailures {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void aJvmThatWakesAnswersNothingStale() throws Exception {
         String sleeper = holder().equals("node-2") ? "node-3" : "node-2";
-        Api patient = Api.of(cluster.kubeconfig(), PATIENCE.dividedBy(9)).at(cluster.address(sleeper));
+        Api patient = Api.of(cluster.kubeconfig(), TIMEOUT.dividedBy(9)).at(cluster.address(sleeper));
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < REGISTERS; i++) {
             String name = "register-" + i;

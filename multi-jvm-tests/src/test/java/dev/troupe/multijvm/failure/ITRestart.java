@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ITRestart {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
     private static final String NAMESPACE = "kept";
     private static final String CONFIG_MAPS = "/api/v1/namespaces/kept/configmaps";
@@ -99,7 +99,7 @@ class ITRestart {
     }
 
     private static void awaitTrue(java.util.concurrent.Callable<Boolean> condition) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(LOOK_EVERY)
                 .until(condition);

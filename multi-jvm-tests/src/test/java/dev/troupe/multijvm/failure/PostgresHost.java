@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PostgresHost implements AutoCloseable {
     static final String PASSWORD = "of-the-test";
     private static final String USER = "troupe";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String name;
     private final Path folder;
@@ -124,7 +124,7 @@ final class PostgresHost implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         await(name + " takes connections")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptions()
                 .until(() -> number("SELECT 1") == 1);
@@ -180,7 +180,7 @@ final class PostgresHost implements AutoCloseable {
 
     private static void awaitEnd(Process process) {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("PostgreSQL does not end, pid " + process.pid());
             }
         } catch (InterruptedException e) {

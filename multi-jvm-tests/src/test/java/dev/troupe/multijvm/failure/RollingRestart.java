@@ -1,6 +1,6 @@
 package dev.troupe.multijvm.failure;
 
-import static dev.troupe.multijvm.SeveralNodes.PATIENCE;
+import static dev.troupe.multijvm.SeveralNodes.TIMEOUT;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static dev.troupe.multijvm.SeveralNodes.awaitValue;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +40,7 @@ record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes) {
             writers.close();
             Api.Answer last = api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"last-" + prefix + "\"}}");
             assertThat(follower.await(
-                            last.json().at("/metadata/resourceVersion").asLong(), PATIENCE.toMillis()))
+                            last.json().at("/metadata/resourceVersion").asLong(), TIMEOUT.toMillis()))
                     .isTrue();
         }
         report(prefix, writers);

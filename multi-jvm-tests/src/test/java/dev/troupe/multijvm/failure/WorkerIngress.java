@@ -29,7 +29,7 @@ final class WorkerIngress {
     private static final String PAGE = "Welcome to nginx!\n";
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     private final ClusterUnderTest cluster;
     private final Kubectl kubectl;
@@ -124,7 +124,7 @@ final class WorkerIngress {
     /** The status and the page. */
     private static String page(Socket socket, String host) throws IOException {
         try (socket) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream()
                     .write(("GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(ClusterExtension.class)
 class ITMetrics {
     /** Nodes measure their containers every 10 s. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Uses a volume, and more of the processor than it may. */
     private static final String BUSY = """
@@ -112,7 +112,7 @@ class ITMetrics {
         workspace.apply(BUSY);
         workspace.awaitReady("busy");
         try (PrometheusServer prometheus = prometheus(cluster, "prometheus.yml")) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(prometheus
                                     .get("targets")
                                     .path("activeTargets")
@@ -122,7 +122,7 @@ class ITMetrics {
                                     target -> assertThat(target.path("health").asText())
                                             .as(target.toString())
                                             .isEqualTo("up")));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(prometheus
                                     .get("label/__name__/values")
                                     .valueStream()
@@ -130,7 +130,7 @@ class ITMetrics {
                             .containsAll(metrics(expressions)));
             expressions.forEach(prometheus::query);
             String own = "{namespace=\"" + workspace.namespace() + "\", pod=\"busy\", container=\"main\"}";
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(
                                     prometheus.query("container_cpu_cfs_throttled_periods_total" + own + " > 0"))
                             .isNotEmpty());
@@ -147,7 +147,7 @@ class ITMetrics {
 
     private void findsTheSeriesOfKubernetesMixin(ClusterUnderTest cluster) throws IOException {
         try (PrometheusServer prometheus = prometheus(cluster, "prometheus-mixin.yml")) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(MixinSeries.selectors())
                             .filteredOn(selector -> prometheus.query(selector).isEmpty())
                             .isEmpty());

@@ -29,7 +29,7 @@ final class PrometheusServer implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("Listening on\" address=(\\S+)");
     private static final String SECRETS = "/var/run/secrets/kubernetes.io/serviceaccount";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Process process;
     private final HttpClient client = HttpClient.newHttpClient();
@@ -83,7 +83,7 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     private static String awaitAddress(Path log) {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .until(
                         () -> {
                             Matcher found = ADDRESS.matcher(Files.readString(log));

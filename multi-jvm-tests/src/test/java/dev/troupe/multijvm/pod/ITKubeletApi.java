@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ClusterExtension.class)
 class ITKubeletApi {
     /** Nodes measure their containers every 10 s, and report them after the second time. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String COLLECTOR = """
             apiVersion: v1
@@ -66,12 +66,12 @@ class ITKubeletApi {
                         .at("/kubeletconfig/containerLogMaxSize")
                         .asText())
                 .isEqualTo("10Mi");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> checkSummary(Json.read(node.apply("/stats/summary")), uid));
 
         workspace.kubectl().run("delete", "pod", "collector");
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(node.apply("/logs/containers/")).contains("<pre>").doesNotContain(link);
             assertThat(node.apply("/logs/pods/")).contains("<pre>").doesNotContain(uid);
             assertThat(node.apply("/metrics/probes")).doesNotContain(uid);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ClusterExtension.class)
 class ITAutoscaling {
     /** Some rounds of nodes that measure every 10 s and of autoscalers that look every 15 s. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** Uses as much of the processor as its limit allows, until the file {@code /tmp/idle} exists. */
     private static final String BUSY = """
@@ -50,7 +50,7 @@ class ITAutoscaling {
     }
 
     private static void awaitTrue(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(condition);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(condition);
     }
 
     private int replicas() {

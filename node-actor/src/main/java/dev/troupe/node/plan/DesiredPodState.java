@@ -28,8 +28,12 @@ public sealed interface DesiredPodState {
      * @param orphanGraceSeconds the grace of a pod that the API does not know
      */
     static DesiredPodState of(
-            @Nullable Pod pod, ObservedPodState observed, PodWorkerState memory, long orphanGraceSeconds, Instant now) {
-        Instant since = memory.terminatingSince() == null ? now : memory.terminatingSince();
+            @Nullable Pod pod,
+            ObservedPodState observed,
+            PodWorkerState workerState,
+            long orphanGraceSeconds,
+            Instant now) {
+        Instant since = workerState.terminatingSince() == null ? now : workerState.terminatingSince();
         if (pod == null) {
             return new End(true, since.plusSeconds(orphanGraceSeconds));
         }
@@ -37,11 +41,14 @@ public sealed interface DesiredPodState {
             Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
             return new End(true, since.plusSeconds(grace == null ? Pods.graceSeconds(pod) : Pods.graceSeconds(grace)));
         }
-        PodWorkerState.Ended ended = memory.ended();
+        PodWorkerState.Ended ended = workerState.ended();
         if (ended != null && ended.graceSeconds() != null) {
             return new End(false, since.plusSeconds(ended.graceSeconds()));
         }
-        if (memory.rejection() != null || ended != null || Pods.hasTerminalPhase(pod) || hasFinished(pod, observed)) {
+        if (workerState.rejection() != null
+                || ended != null
+                || Pods.hasTerminalPhase(pod)
+                || hasFinished(pod, observed)) {
             return new End(false, since.plusSeconds(Pods.graceSeconds(pod)));
         }
         return new Run();

@@ -18,26 +18,26 @@ public final class EndPlan {
     public static Plan plan(
             @Nullable Pod pod,
             ObservedPodState observed,
-            PodWorkerState memory,
+            PodWorkerState workerState,
             DesiredPodState.End goal,
             Instant now) {
-        Plan.Draft draft = new Plan.Draft(memory, now);
+        Plan.Draft draft = new Plan.Draft(workerState, now);
         if (observed.anyRunning()) {
-            kill(pod, observed, memory, goal, draft);
+            kill(pod, observed, workerState, goal, draft);
             return draft.plan();
         }
-        if (memory.isMaking()) {
+        if (workerState.isMaking()) {
             // Sandboxes and containers that are being created must be observed before they can be removed.
             return draft.plan();
         }
         observed.sandboxes().stream()
-                .filter(sandbox -> !memory.stoppedSandboxes().contains(sandbox.id()))
+                .filter(sandbox -> !workerState.stoppedSandboxes().contains(sandbox.id()))
                 .forEach(sandbox -> draft.add(new PodAction.StopSandbox(sandbox.id())));
-        if (memory.volumes() != PodWorkerState.VolumeState.GONE) {
+        if (workerState.volumes() != PodWorkerState.VolumeState.GONE) {
             draft.add(new PodAction.UnmountVolumes());
         }
-        if (goal.remove() && allStopped(observed, memory)) {
-            remove(pod, observed, memory, draft);
+        if (goal.remove() && allStopped(observed, workerState)) {
+            remove(pod, observed, workerState, draft);
         } else if (pod != null && isOverByEviction(pod)) {
             // Their files may be what the node ran short of.
             observed.instances().forEach(i -> draft.add(new PodAction.RemoveContainer(i.id(), i.logPath())));
@@ -50,12 +50,13 @@ public final class EndPlan {
                 && PodWorkerState.Ended.EVICTED.equals(pod.getStatus().getReason());
     }
 
-    private static void remove(@Nullable Pod pod, ObservedPodState observed, PodWorkerState memory, Plan.Draft draft) {
+    private static void remove(
+            @Nullable Pod pod, ObservedPodState observed, PodWorkerState workerState, Plan.Draft draft) {
         observed.sandboxes().forEach(sandbox -> draft.add(new PodAction.RemoveSandbox(sandbox.id())));
-        if (memory.volumes() != PodWorkerState.VolumeState.GONE) {
+        if (workerState.volumes() != PodWorkerState.VolumeState.GONE) {
             return;
         }
-        if (!memory.cleaned()) {
+        if (!workerState.cleaned()) {
             draft.add(new PodAction.CleanUp());
         } else if (observed.isEmpty() && pod != null) {
             draft.add(new PodAction.DeleteObject());
@@ -65,15 +66,15 @@ public final class EndPlan {
         }
     }
 
-    private static boolean allStopped(ObservedPodState observed, PodWorkerState memory) {
+    private static boolean allStopped(ObservedPodState observed, PodWorkerState workerState) {
         return observed.sandboxes().stream()
-                .allMatch(s -> memory.stoppedSandboxes().contains(s.id()));
+                .allMatch(s -> workerState.stoppedSandboxes().contains(s.id()));
     }
 
     private static void kill(
             @Nullable Pod pod,
             ObservedPodState observed,
-            PodWorkerState memory,
+            PodWorkerState workerState,
             DesiredPodState.End goal,
             Plan.Draft draft) {
         List<String> sidecars = pod == null
@@ -88,9 +89,9 @@ public final class EndPlan {
         List<ObservedPodState.Instance> ordinary =
                 running.stream().filter(i -> !sidecars.contains(i.container())).toList();
         if (ordinary.isEmpty()) {
-            lastSidecar(sidecars, running).ifPresent(i -> kill(i, memory, goal, draft));
+            lastSidecar(sidecars, running).ifPresent(i -> kill(i, workerState, goal, draft));
         } else {
-            ordinary.forEach(i -> kill(i, memory, goal, draft));
+            ordinary.forEach(i -> kill(i, workerState, goal, draft));
         }
     }
 
@@ -100,14 +101,17 @@ public final class EndPlan {
     }
 
     private static void kill(
-            ObservedPodState.Instance instance, PodWorkerState memory, DesiredPodState.End goal, Plan.Draft draft) {
+            ObservedPodState.Instance instance,
+            PodWorkerState workerState,
+            DesiredPodState.End goal,
+            Plan.Draft draft) {
         String prefix = PodAction.killPrefix(instance.id());
-        boolean sooner = memory.inFlight().stream()
+        boolean sooner = workerState.inFlight().stream()
                 .filter(key -> key.startsWith(prefix))
                 .anyMatch(key -> Long.parseLong(key.substring(prefix.length()))
                         <= goal.deadline().getEpochSecond());
         if (!sooner) {
-            boolean first = memory.inFlight().stream().noneMatch(key -> key.startsWith(prefix));
+            boolean first = workerState.inFlight().stream().noneMatch(key -> key.startsWith(prefix));
             draft.add(new PodAction.KillContainer(
                     instance.container(),
                     instance.id(),

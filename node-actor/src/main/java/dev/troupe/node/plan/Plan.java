@@ -14,21 +14,21 @@ public record Plan(List<PodAction> steps, @Nullable Instant wakeAt) {
 
     /** Collects steps, except those that are in progress or have to wait after a failure. */
     static final class Draft {
-        private final PodWorkerState memory;
+        private final PodWorkerState workerState;
         private final Instant now;
         private final List<PodAction> steps = new ArrayList<>();
         private @Nullable Instant wakeAt;
 
-        Draft(PodWorkerState memory, Instant now) {
-            this.memory = memory;
+        Draft(PodWorkerState workerState, Instant now) {
+            this.workerState = workerState;
             this.now = now;
         }
 
         void add(PodAction step) {
-            if (memory.busy(step.key())) {
+            if (workerState.busy(step.key())) {
                 return;
             }
-            PodWorkerState.Retry retry = memory.failures().get(step.failureKey());
+            PodWorkerState.Retry retry = workerState.failures().get(step.failureKey());
             if (retry != null && now.isBefore(retry.notBefore())) {
                 wake(retry.notBefore());
                 return;

@@ -17,16 +17,20 @@ public final class PodPlanner {
      * @param orphanGraceSeconds the containers' grace period if the API has no such pod
      */
     public static Plan plan(
-            @Nullable Pod pod, ObservedPodState observed, PodWorkerState memory, long orphanGraceSeconds, Instant now) {
-        DesiredPodState goal = DesiredPodState.of(pod, observed, memory, orphanGraceSeconds, now);
-        PodShutdown shutdown = memory.shutdown();
+            @Nullable Pod pod,
+            ObservedPodState observed,
+            PodWorkerState workerState,
+            long orphanGraceSeconds,
+            Instant now) {
+        DesiredPodState goal = DesiredPodState.of(pod, observed, workerState, orphanGraceSeconds, now);
+        PodShutdown shutdown = workerState.shutdown();
         if (shutdown != null) {
-            return ShutdownPlan.plan(pod, observed, memory, goal, shutdown, now);
+            return ShutdownPlan.plan(pod, observed, workerState, goal, shutdown, now);
         }
         return switch (goal) {
-            case DesiredPodState.Run run when pod != null -> new RunPlan(pod, observed, memory, now).plan();
+            case DesiredPodState.Run run when pod != null -> new RunPlan(pod, observed, workerState, now).plan();
             case DesiredPodState.Run run -> throw new IllegalStateException("a pod without object cannot run: " + run);
-            case DesiredPodState.End end -> EndPlan.plan(pod, observed, memory, end, now);
+            case DesiredPodState.End end -> EndPlan.plan(pod, observed, workerState, end, now);
         };
     }
 }

@@ -111,14 +111,15 @@ public final class Resizing {
     }
 
     /** The pod-level resources that the pod has; null for none. */
-    public static @Nullable ResourceRequirements ofPod(Pod pod, PodWorkerState memory) {
-        PodWorkerState.Given given = memory.given().get(WHOLE);
+    public static @Nullable ResourceRequirements ofPod(Pod pod, PodWorkerState workerState) {
+        PodWorkerState.Given given = workerState.given().get(WHOLE);
         return given == null ? known(pod) : given.resources();
     }
 
     /** Whether the limits of the running pod as a whole must change. */
-    static boolean isWholeDue(Pod pod, ObservedPodState observed, PodWorkerState memory) {
-        return observed.anyRunning() && !same(ofPod(pod, memory), pod.getSpec().getResources());
+    static boolean isWholeDue(Pod pod, ObservedPodState observed, PodWorkerState workerState) {
+        return observed.anyRunning()
+                && !same(ofPod(pod, workerState), pod.getSpec().getResources());
     }
 
     private static @Nullable ResourceRequirements known(Pod pod, Container container) {
@@ -128,8 +129,8 @@ public final class Resizing {
 
     /** The resources of an instance: from the agent's memory or, after its restart, from the pod's status. */
     public static @Nullable ResourceRequirements of(
-            Pod pod, Container container, Instance instance, PodWorkerState memory) {
-        PodWorkerState.Given given = memory.given().get(container.getName());
+            Pod pod, Container container, Instance instance, PodWorkerState workerState) {
+        PodWorkerState.Given given = workerState.given().get(container.getName());
         if (given != null && given.instanceId().equals(instance.id())) {
             return given.resources();
         }
@@ -143,23 +144,23 @@ public final class Resizing {
     }
 
     /** The running containers whose resources must change in place. Those of the pod are the limits of some of them. */
-    static List<String> due(Pod pod, ObservedPodState observed, PodWorkerState memory) {
-        boolean whole = isWholeDue(pod, observed, memory);
+    static List<String> due(Pod pod, ObservedPodState observed, PodWorkerState workerState) {
+        boolean whole = isWholeDue(pod, observed, workerState);
         return containers(pod).stream()
                 .filter(container -> observed.latest(container.getName())
-                        .filter(instance -> whole && instance.running() || isDue(pod, container, instance, memory))
-                        .filter(instance -> !needsRestart(pod, container, instance, memory))
+                        .filter(instance -> whole && instance.running() || isDue(pod, container, instance, workerState))
+                        .filter(instance -> !needsRestart(pod, container, instance, workerState))
                         .isPresent())
                 .map(Container::getName)
                 .toList();
     }
 
     /** Whether the pod or any running container has other resources than it should have. */
-    public static boolean isUnderWay(Pod pod, ObservedPodState observed, PodWorkerState memory) {
-        return isWholeDue(pod, observed, memory)
+    public static boolean isUnderWay(Pod pod, ObservedPodState observed, PodWorkerState workerState) {
+        return isWholeDue(pod, observed, workerState)
                 || containers(pod).stream()
                         .anyMatch(container -> observed.latest(container.getName())
-                                .filter(instance -> isDue(pod, container, instance, memory))
+                                .filter(instance -> isDue(pod, container, instance, workerState))
                                 .isPresent());
     }
 
@@ -168,27 +169,27 @@ public final class Resizing {
                 .toList();
     }
 
-    private static boolean isDue(Pod pod, Container container, Instance instance, PodWorkerState memory) {
+    private static boolean isDue(Pod pod, Container container, Instance instance, PodWorkerState workerState) {
         return instance.running()
-                && RESIZABLE.stream().anyMatch(resource -> differs(pod, container, instance, memory, resource));
+                && RESIZABLE.stream().anyMatch(resource -> differs(pod, container, instance, workerState, resource));
     }
 
     /** Whether a running container gets its new resources only by a restart, as its resize policy says. */
-    static boolean needsRestart(Pod pod, Container container, Instance instance, PodWorkerState memory) {
+    static boolean needsRestart(Pod pod, Container container, Instance instance, PodWorkerState workerState) {
         return container.getResizePolicy().stream()
                 .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
-                .anyMatch(policy -> differs(pod, container, instance, memory, policy.getResourceName()));
+                .anyMatch(policy -> differs(pod, container, instance, workerState, policy.getResourceName()));
     }
 
     /** Whether an instance has another amount than it should. A container without a limit has that of the pod. */
     private static boolean differs(
-            Pod pod, Container container, Instance instance, PodWorkerState memory, String resource) {
-        if (!same(of(pod, container, instance, memory), container.getResources(), resource)) {
+            Pod pod, Container container, Instance instance, PodWorkerState workerState, String resource) {
+        if (!same(of(pod, container, instance, workerState), container.getResources(), resource)) {
             return true;
         }
-        PodWorkerState.Given given = memory.given().get(container.getName());
+        PodWorkerState.Given given = workerState.given().get(container.getName());
         ResourceRequirements whole =
-                given != null && given.instanceId().equals(instance.id()) ? given.whole() : ofPod(pod, memory);
+                given != null && given.instanceId().equals(instance.id()) ? given.whole() : ofPod(pod, workerState);
         return amount(container.getResources(), resource, true) == 0
                 && amount(whole, resource, true) != amount(pod.getSpec().getResources(), resource, true);
     }

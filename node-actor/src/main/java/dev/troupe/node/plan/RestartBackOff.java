@@ -14,9 +14,9 @@ public final class RestartBackOff {
 
     /** The time before which the container must not start; null if it may start now. */
     static @Nullable Instant blockedUntil(
-            Pod pod, Container container, ObservedPodState observed, PodWorkerState memory, Instant now) {
-        Instant crash = crashLoopUntil(pod, container, observed, memory, now);
-        PodWorkerState.StartFailure failure = memory.startFailures().get(container.getName());
+            Pod pod, Container container, ObservedPodState observed, PodWorkerState workerState, Instant now) {
+        Instant crash = crashLoopUntil(pod, container, observed, workerState, now);
+        PodWorkerState.StartFailure failure = workerState.startFailures().get(container.getName());
         Instant failed = failure != null && now.isBefore(failure.retryAt()) ? failure.retryAt() : null;
         if (crash == null || failed == null) {
             return crash == null ? failed : crash;
@@ -26,21 +26,21 @@ public final class RestartBackOff {
 
     /** When the container's crash loop back-off ends; null if there is none. */
     public static @Nullable Instant crashLoopUntil(
-            Pod pod, Container container, ObservedPodState observed, PodWorkerState memory, Instant now) {
+            Pod pod, Container container, ObservedPodState observed, PodWorkerState workerState, Instant now) {
         Instance last = observed.latest(container.getName()).orElse(null);
         if (last == null || !last.exited() || !Pods.restarts(pod, container, last.exitCode())) {
             return null;
         }
-        Instant until = BackOffEntry.notBefore(memory.restarts().get(container.getName()), finishedAt(last));
+        Instant until = BackOffEntry.notBefore(workerState.restarts().get(container.getName()), finishedAt(last));
         return now.isBefore(until) ? until : null;
     }
 
     /** The back-off to store when the container is started now; null if it has not ended before. */
     static @Nullable BackOffEntry backOffAfterStart(
-            Container container, ObservedPodState observed, PodWorkerState memory, Instant now) {
+            Container container, ObservedPodState observed, PodWorkerState workerState, Instant now) {
         Optional<Instance> last = observed.latest(container.getName()).filter(Instance::exited);
         return last.map(instance ->
-                        BackOffEntry.next(memory.restarts().get(container.getName()), finishedAt(instance), now))
+                        BackOffEntry.next(workerState.restarts().get(container.getName()), finishedAt(instance), now))
                 .orElse(null);
     }
 

@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 final class RunPlan {
     private final Pod pod;
     private final ObservedPodState observed;
-    private final PodWorkerState memory;
+    private final PodWorkerState workerState;
     private final Instant now;
     private final Plan.Draft draft;
 
-    RunPlan(Pod pod, ObservedPodState observed, PodWorkerState memory, Instant now) {
+    RunPlan(Pod pod, ObservedPodState observed, PodWorkerState workerState, Instant now) {
         this.pod = pod;
         this.observed = observed;
-        this.memory = memory;
+        this.workerState = workerState;
         this.now = now;
-        this.draft = new Plan.Draft(memory, now);
+        this.draft = new Plan.Draft(workerState, now);
     }
 
     Plan plan() {
@@ -49,7 +49,7 @@ final class RunPlan {
 
     /** An image volume needs its image first. */
     private void mountVolumes() {
-        if (memory.volumes() == PodWorkerState.VolumeState.MOUNTED) {
+        if (workerState.volumes() == PodWorkerState.VolumeState.MOUNTED) {
             if (LocalStorage.isLimited(pod) && observed.anyRunning()) {
                 draft.add(new PodAction.CheckStorage());
             }
@@ -62,7 +62,7 @@ final class RunPlan {
         for (Container volume : ImageVolumes.of(pod)) {
             complete &= image(volume, 0) != null;
         }
-        if (complete && memory.volumes() == PodWorkerState.VolumeState.NOT_MOUNTED) {
+        if (complete && workerState.volumes() == PodWorkerState.VolumeState.NOT_MOUNTED) {
             draft.add(new PodAction.MountVolumes());
         }
     }
@@ -85,7 +85,7 @@ final class RunPlan {
         }
         boolean clear = true;
         for (Sandbox old : observed.sandboxes()) {
-            if (!memory.stoppedSandboxes().contains(old.id())) {
+            if (!workerState.stoppedSandboxes().contains(old.id())) {
                 draft.add(new PodAction.StopSandbox(old.id()));
                 clear = false;
             }
@@ -97,10 +97,10 @@ final class RunPlan {
     }
 
     private void start(Optional<Sandbox> sandbox) {
-        boolean starting = memory.inFlight().stream()
+        boolean starting = workerState.inFlight().stream()
                 .anyMatch(key -> key.startsWith(PodAction.startKey("")) || key.startsWith(PodAction.hookKey("")));
-        for (Container container : StartOrder.due(pod, observed, memory)) {
-            @Nullable Instant after = RestartBackOff.blockedUntil(pod, container, observed, memory, now);
+        for (Container container : StartOrder.due(pod, observed, workerState)) {
+            @Nullable Instant after = RestartBackOff.blockedUntil(pod, container, observed, workerState, now);
             if (after != null) {
                 draft.wake(after);
                 continue;
@@ -109,14 +109,14 @@ final class RunPlan {
             String imageRef = image(container, attempt);
             if (imageRef != null
                     && sandbox.isPresent()
-                    && memory.volumes() == PodWorkerState.VolumeState.MOUNTED
+                    && workerState.volumes() == PodWorkerState.VolumeState.MOUNTED
                     && !starting) {
                 draft.add(new PodAction.StartContainer(
                         container.getName(),
                         attempt,
                         sandbox.get().id(),
                         imageRef,
-                        RestartBackOff.backOffAfterStart(container, observed, memory, now)));
+                        RestartBackOff.backOffAfterStart(container, observed, workerState, now)));
                 starting = true;
             }
         }
@@ -124,7 +124,7 @@ final class RunPlan {
 
     /** The image to run; null while it is missing; then the plan gets a step or a time to wait. */
     private @Nullable String image(Container container, int attempt) {
-        ImageState state = memory.images().get(container.getName());
+        ImageState state = workerState.images().get(container.getName());
         if (state instanceof ImageState.Present present && present.attempt() == attempt) {
             return present.imageRef();
         }
@@ -146,11 +146,11 @@ final class RunPlan {
         if (instance == null || !instance.running()) {
             return;
         }
-        if (memory.inFlight().stream().anyMatch(key -> key.startsWith(PodAction.killPrefix(instance.id())))) {
+        if (workerState.inFlight().stream().anyMatch(key -> key.startsWith(PodAction.killPrefix(instance.id())))) {
             return;
         }
         long graceSeconds = Pods.graceSeconds(pod);
-        PodWorkerState.Verdict verdict = memory.verdicts().get(instance.id());
+        PodWorkerState.Verdict verdict = workerState.verdicts().get(instance.id());
         String message = null;
         if (verdict != null && verdict.killBecause() != null) {
             message = "Container " + container.getName() + " failed " + verdict.killBecause()
@@ -163,7 +163,7 @@ final class RunPlan {
                 && !Pods.isEphemeral(pod, container.getName())) {
             message = "Container " + container.getName() + " definition changed, will be restarted";
         }
-        if (message == null && Resizing.needsRestart(pod, container, instance, memory)) {
+        if (message == null && Resizing.needsRestart(pod, container, instance, workerState)) {
             message = "Container " + container.getName() + " resize requires restart";
         }
         if (message == null && instance.reason().equals(ObservedPodState.LOST_TRACK)) {
@@ -180,7 +180,7 @@ final class RunPlan {
         List<Instance> instances = observed.instances().stream()
                 .filter(i -> i.container().equals(container.getName()))
                 .toList();
-        boolean starting = memory.busyStarting(container.getName());
+        boolean starting = workerState.busyStarting(container.getName());
         for (int i = 0; i < instances.size(); i++) {
             Instance instance = instances.get(i);
             boolean superfluous = i >= 2 && instance.exited();
@@ -200,7 +200,7 @@ final class RunPlan {
             if (sandbox.id().equals(ready.get().id())) {
                 continue;
             }
-            if (!memory.stoppedSandboxes().contains(sandbox.id())) {
+            if (!workerState.stoppedSandboxes().contains(sandbox.id())) {
                 draft.add(new PodAction.StopSandbox(sandbox.id()));
             } else if (!inUse.contains(sandbox.id())) {
                 draft.add(new PodAction.RemoveSandbox(sandbox.id()));
@@ -209,12 +209,12 @@ final class RunPlan {
     }
 
     private void resize() {
-        List<String> due = Resizing.due(pod, observed, memory);
-        if (!due.isEmpty() || Resizing.isWholeDue(pod, observed, memory)) {
+        List<String> due = Resizing.due(pod, observed, workerState);
+        if (!due.isEmpty() || Resizing.isWholeDue(pod, observed, workerState)) {
             draft.add(new PodAction.Resize(due));
         }
-        if (memory.unmet() != null) {
-            draft.wake(memory.unmet().retryAt());
+        if (workerState.unmet() != null) {
+            draft.wake(workerState.unmet().retryAt());
         }
     }
 

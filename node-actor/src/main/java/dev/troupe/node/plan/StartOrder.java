@@ -18,12 +18,12 @@ final class StartOrder {
     private StartOrder() {}
 
     /** The containers to start now, in order, including those that wait for an image or a back-off. */
-    static List<Container> due(Pod pod, ObservedPodState observed, PodWorkerState memory) {
+    static List<Container> due(Pod pod, ObservedPodState observed, PodWorkerState workerState) {
         List<Container> due = new ArrayList<>();
         String sandboxId =
                 observed.readySandbox().map(ObservedPodState.Sandbox::id).orElse("");
         boolean initialized = isInitialized(pod, observed, sandboxId);
-        boolean open = addInit(pod, observed, memory, sandboxId, initialized, due);
+        boolean open = addInit(pod, observed, workerState, sandboxId, initialized, due);
         if (open) {
             for (Container container : pod.getSpec().getContainers()) {
                 if (shouldStart(pod, container, observed)) {
@@ -54,7 +54,7 @@ final class StartOrder {
     private static boolean addInit(
             Pod pod,
             ObservedPodState observed,
-            PodWorkerState memory,
+            PodWorkerState workerState,
             String sandboxId,
             boolean initialized,
             List<Container> due) {
@@ -70,7 +70,7 @@ final class StartOrder {
                 if (instance == null || !instance.running()) {
                     due.add(container);
                 }
-                passed = instance != null && instance.running() && hasStarted(instance, memory, container);
+                passed = instance != null && instance.running() && hasStarted(instance, workerState, container);
             } else {
                 passed = laterHasRun(init.subList(i + 1, init.size()), observed, sandboxId)
                         || (instance != null && instance.succeeded());
@@ -85,9 +85,9 @@ final class StartOrder {
         return true;
     }
 
-    private static boolean hasStarted(Instance instance, PodWorkerState memory, Container container) {
-        PodWorkerState.Verdict verdict = memory.verdicts().get(instance.id());
-        return !memory.busyStarting(container.getName())
+    private static boolean hasStarted(Instance instance, PodWorkerState workerState, Container container) {
+        PodWorkerState.Verdict verdict = workerState.verdicts().get(instance.id());
+        return !workerState.busyStarting(container.getName())
                 && (verdict == null ? container.getStartupProbe() == null : verdict.started());
     }
 

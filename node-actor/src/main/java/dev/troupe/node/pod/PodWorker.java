@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * worker updates its state, plans again, starts the steps of the plan, and writes the status if necessary.
  */
 public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
-    private final PodWorkerDependencies services;
+    private final PodWorkerDependencies dependencies;
     private final String uid;
     private final ActorRef<PodReport> parent;
     private final TimerScheduler<Command> timers;
@@ -102,26 +102,26 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
      * @param parent receives the ids of the pod's containers, and a message when nothing of the pod is left
      */
     public static Behavior<Command> create(
-            PodWorkerDependencies services, String uid, boolean fresh, ActorRef<PodReport> parent) {
+            PodWorkerDependencies dependencies, String uid, boolean fresh, ActorRef<PodReport> parent) {
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new PodWorker(context, timers, services, uid, fresh, parent)));
+                Behaviors.withTimers(timers -> new PodWorker(context, timers, dependencies, uid, fresh, parent)));
     }
 
     private PodWorker(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            PodWorkerDependencies services,
+            PodWorkerDependencies dependencies,
             String uid,
             boolean fresh,
             ActorRef<PodReport> parent) {
         super(context);
-        this.services = services;
+        this.dependencies = dependencies;
         this.uid = uid;
         this.parent = parent;
         this.timers = timers;
-        this.observer = new Observer(services.runtime(), uid, services.nodeName());
-        this.events = new PodEvents(services.events());
-        this.probeRunner = new ProbeRunner(context, timers, services, probes, events);
+        this.observer = new Observer(dependencies.runtime(), uid, dependencies.nodeName());
+        this.events = new PodEvents(dependencies.events());
+        this.probeRunner = new ProbeRunner(context, timers, dependencies, probes, events);
         if (fresh) {
             this.observed = ObservedPodState.NOTHING;
         } else {
@@ -183,7 +183,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         object = newer.stored();
         status = newer.status();
         pod = memory.granted(
-                services.resizes().decide(newer.pod()), services.clock().instant());
+                dependencies.resizes().decide(newer.pod()), dependencies.clock().instant());
         events.about(newer.stored());
     }
 
@@ -193,7 +193,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             // Until the API's state is known, a pod that is to run looks like one to remove.
             return this;
         }
-        Instant now = services.clock().instant();
+        Instant now = dependencies.clock().instant();
         if (pod != null && object != null && memory.asksAgain(now)) {
             take(PodObject.of(object));
         }
@@ -208,7 +208,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         if (stopping) {
             memory.terminating(now);
         }
-        services.steps().endUnneededPulls(uid, goal instanceof DesiredPodState.End ? null : pod);
+        dependencies.steps().endUnneededPulls(uid, goal instanceof DesiredPodState.End ? null : pod);
         Plan plan = PodPlanner.plan(pod, seen, snapshot(), orphanGraceSeconds, now);
         for (PodAction step : plan.steps()) {
             begin(step, seen);
@@ -237,7 +237,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
 
     private void begin(PodAction step, ObservedPodState seen) {
         memory.begun(step);
-        CompletionStage<Outcome> stage = traces.run(services.steps(), step, subject(seen), object);
+        CompletionStage<Outcome> stage = traces.run(dependencies.steps(), step, subject(seen), object);
         getContext()
                 .pipeToSelf(
                         stage,
@@ -250,7 +250,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     }
 
     private void on(StepEnded ended) {
-        Instant now = services.clock().instant();
+        Instant now = dependencies.clock().instant();
         PodAction step = ended.step();
         if (ended.outcome() instanceof Outcome.ImageFailed failed && step instanceof PodAction.EnsureImage ensure) {
             memory.imageFailed(ensure, failed, Pods.imageOf(pod, ensure.container()), now);
@@ -273,7 +273,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             memory.hookBegun(container);
             getContext()
                     .pipeToSelf(
-                            services.steps().postStart(subject(observed), container, instanceId),
+                            dependencies.steps().postStart(subject(observed), container, instanceId),
                             (failure, thrown) -> new HookEnded(
                                     container,
                                     instanceId,
@@ -286,7 +286,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         if (ended.failure().isEmpty() || pod == null || observed == null) {
             return;
         }
-        Instant now = services.clock().instant();
+        Instant now = dependencies.clock().instant();
         events.warning(ContainerPlace.of(pod, ended.container()), "FailedPostStartHook", "PostStartHook failed");
         memory.startFailed(
                 ended.container(), "PostStartHookError", ended.failure().get(), now);
@@ -343,21 +343,21 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         if (about == null) {
             return;
         }
-        ObjectNode desired = PodStatusPlan.status(current, status, seen, snapshot(), services.host(), now);
+        ObjectNode desired = PodStatusPlan.status(current, status, seen, snapshot(), dependencies.host(), now);
         events.waits(current, desired);
         boolean ending = goal instanceof DesiredPodState.End end && end.remove();
         switch (statusManager.decide(about, status, desired, ending, now)) {
             case PodStatusManager.Decision.Nothing nothing -> {}
             case PodStatusManager.Decision.Wait wait -> timers.startSingleTimer("status", new Wake(), wait.delay());
             case PodStatusManager.Decision.Write write ->
-                getContext().pipeToSelf(services.objects().write(write.request()), StatusWritten::new);
+                getContext().pipeToSelf(dependencies.objects().write(write.request()), StatusWritten::new);
         }
     }
 
     private void on(StatusWritten result) {
         if (result.written() == null) {
             getContext().getLog().debug("cannot write the status of pod {}", uid, result.failure());
-            statusManager.failed(result.failure(), services.clock().instant());
+            statusManager.failed(result.failure(), dependencies.clock().instant());
             return;
         }
         statusManager.written(result.written().object().revision());

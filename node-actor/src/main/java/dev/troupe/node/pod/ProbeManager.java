@@ -38,7 +38,7 @@ final class ProbeManager {
      * @param terminating whether the pod is ending: then only readiness is probed
      * @return the probes whose first attempt must be scheduled
      */
-    List<Due> update(Pod pod, ObservedPodState observed, PodWorkerState memory, boolean terminating, Instant now) {
+    List<Due> update(Pod pod, ObservedPodState observed, PodWorkerState workerState, boolean terminating, Instant now) {
         Set<String> running = observed.instances().stream()
                 .filter(Instance::running)
                 .map(Instance::id)
@@ -49,7 +49,7 @@ final class ProbeManager {
             Instance instance = observed.latest(container.getName())
                     .filter(Instance::running)
                     .orElse(null);
-            if (instance == null || memory.busyStarting(container.getName())) {
+            if (instance == null || workerState.busyStarting(container.getName())) {
                 continue;
             }
             for (ProbeKind kind : ProbeKind.values()) {

@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class ProbeRunner {
     private final ActorContext<PodWorker.Command> context;
     private final TimerScheduler<PodWorker.Command> timers;
-    private final PodWorkerDependencies services;
+    private final PodWorkerDependencies dependencies;
     private final ProbeManager probes;
     private final PodEvents events;
 
@@ -33,12 +33,12 @@ final class ProbeRunner {
     ProbeRunner(
             ActorContext<PodWorker.Command> context,
             TimerScheduler<PodWorker.Command> timers,
-            PodWorkerDependencies services,
+            PodWorkerDependencies dependencies,
             ProbeManager probes,
             PodEvents events) {
         this.context = context;
         this.timers = timers;
-        this.services = services;
+        this.dependencies = dependencies;
         this.probes = probes;
         this.events = events;
     }
@@ -67,13 +67,13 @@ final class ProbeRunner {
     }
 
     private void run(ProbeManager.Slot slot, Pod pod, ObservedPodState seen) {
-        String address = seen.address(services.host().addresses().getFirst());
+        String address = seen.address(dependencies.host().addresses().getFirst());
         Container container = Pods.container(pod, slot.container()).orElse(null);
         Probe probe = container == null ? null : slot.kind().of(container);
         if (container != null && probe != null) {
             long begin = System.nanoTime();
             context.pipeToSelf(
-                    services.prober().probe(probe, container, slot.instanceId(), address),
+                    dependencies.prober().probe(probe, container, slot.instanceId(), address),
                     (answer, failure) -> new PodWorker.Probing(new Answered(
                             slot,
                             failure == null ? answer : new ProbeAnswer.Unknown(Failures.text(failure)),

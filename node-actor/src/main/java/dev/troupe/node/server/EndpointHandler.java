@@ -50,47 +50,48 @@ final class EndpointHandler {
 
     /** Answers a request; must be called on the event loop of its connection. */
     void handle(HttpServerRequest request) {
-        RequestContext exchange = new RequestContext(request, Vertx.currentContext(), Query.parse(request.query()));
+        RequestContext requestContext =
+                new RequestContext(request, Vertx.currentContext(), Query.parse(request.query()));
         request.pause();
-        safely(exchange, () -> {
+        safely(requestContext, () -> {
             String path = request.path() == null ? "" : request.path();
             // Rights and routes are chosen by the same decoded segments.
             List<String> parts = PathParts.split(path);
             auth.check(request, parts.isEmpty() ? "" : parts.getFirst())
-                    .whenComplete((_, refusal) -> EventLoop.run(exchange.context(), () -> {
+                    .whenComplete((_, refusal) -> EventLoop.run(requestContext.context(), () -> {
                         if (refusal != null) {
-                            exchange.fail(refusal);
+                            requestContext.fail(refusal);
                         } else if (!request.response().closed()) {
-                            safely(exchange, () -> route(exchange, path, parts));
+                            safely(requestContext, () -> route(requestContext, path, parts));
                         }
                     }));
         });
     }
 
-    private static void safely(RequestContext exchange, Runnable work) {
+    private static void safely(RequestContext requestContext, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException e) {
-            exchange.fail(e);
+            requestContext.fail(e);
         }
     }
 
-    private void route(RequestContext exchange, String path, List<String> parts) {
-        HttpServerRequest request = exchange.request();
+    private void route(RequestContext requestContext, String path, List<String> parts) {
+        HttpServerRequest request = requestContext.request();
         HttpMethod method = UpgradablePosts.method(request);
         if (ImageUpload.isAskedFor(method, path)) {
-            images.handle(exchange);
+            images.handle(requestContext);
             return;
         }
-        if ((method == HttpMethod.GET || method == HttpMethod.HEAD) && pages.serve(parts, exchange)) {
+        if ((method == HttpMethod.GET || method == HttpMethod.HEAD) && pages.serve(parts, requestContext)) {
             return;
         }
-        NodeUris.Asked asked = NodeUris.read(path, exchange.query(), clock.instant());
+        NodeUris.Asked asked = NodeUris.read(path, requestContext.query(), clock.instant());
         long revision = revision(request.getHeader(StreamTarget.Node.REVISION_HEADER));
         if (revision <= feed.head()) {
-            serve(asked, exchange);
+            serve(asked, requestContext);
         } else {
-            serveOnceKnown(revision, asked, exchange);
+            serveOnceKnown(revision, asked, requestContext);
         }
     }
 
@@ -102,21 +103,22 @@ final class EndpointHandler {
         }
     }
 
-    private void serveOnceKnown(long revision, NodeUris.Asked asked, RequestContext exchange) {
+    private void serveOnceKnown(long revision, NodeUris.Asked asked, RequestContext requestContext) {
         feed.await(revision)
                 .toCompletableFuture()
                 .thenApply(reached -> true)
                 .exceptionally(unavailable -> false)
                 .completeOnTimeout(false, NEWS_MILLIS, TimeUnit.MILLISECONDS)
-                .thenRun(() -> EventLoop.run(exchange.context(), () -> safely(exchange, () -> serve(asked, exchange))));
+                .thenRun(() -> EventLoop.run(
+                        requestContext.context(), () -> safely(requestContext, () -> serve(asked, requestContext))));
     }
 
-    private void serve(NodeUris.Asked asked, RequestContext exchange) {
+    private void serve(NodeUris.Asked asked, RequestContext requestContext) {
         switch (asked) {
-            case NodeUris.Asked.Stream stream -> pods.stream(stream.request(), exchange);
+            case NodeUris.Asked.Stream stream -> pods.stream(stream.request(), requestContext);
             case NodeUris.Asked.Log log -> {
-                exchange.request().resume();
-                pods.log(log.request(), exchange);
+                requestContext.request().resume();
+                pods.log(log.request(), requestContext);
             }
         }
     }

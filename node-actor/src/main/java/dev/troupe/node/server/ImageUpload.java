@@ -39,8 +39,8 @@ final class ImageUpload {
     }
 
     /** Reads a body of any size, at the speed of the disk. */
-    void handle(RequestContext exchange) {
-        HttpServerRequest request = exchange.request();
+    void handle(RequestContext requestContext) {
+        HttpServerRequest request = requestContext.request();
         request.pause();
         blocking(() -> inbox(request.getHeader("Content-Length")))
                 .compose(file -> vertx.fileSystem()
@@ -50,9 +50,9 @@ final class ImageUpload {
                         .eventually(() -> blocking(() -> Files.deleteIfExists(file))))
                 .onComplete(answer -> {
                     if (answer.succeeded()) {
-                        exchange.send(answer.result());
+                        requestContext.send(answer.result());
                     } else {
-                        exchange.fail(answer.cause());
+                        requestContext.fail(answer.cause());
                     }
                 });
     }

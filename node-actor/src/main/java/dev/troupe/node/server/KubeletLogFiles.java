@@ -23,17 +23,17 @@ final class KubeletLogFiles {
     private KubeletLogFiles() {}
 
     /** @param path the decoded segments after {@code /logs} */
-    static void serve(NodeAccess node, List<String> path, RequestContext exchange) {
+    static void serve(NodeAccess node, List<String> path, RequestContext requestContext) {
         node.logEntry(path).whenComplete((entry, failure) -> {
             if (failure != null) {
-                exchange.fail(failure);
+                requestContext.fail(failure);
                 return;
             }
             switch (entry) {
                 case NodeAccess.LogEntry.File(var file) ->
-                    EventLoop.run(exchange.context(), () -> send(file, exchange));
+                    EventLoop.run(requestContext.context(), () -> send(file, requestContext));
                 case NodeAccess.LogEntry.Folder(var names) ->
-                    exchange.send(exchange.request().path().endsWith("/") ? page(names) : redirect(path));
+                    requestContext.send(requestContext.request().path().endsWith("/") ? page(names) : redirect(path));
             }
         });
     }
@@ -58,9 +58,9 @@ final class KubeletLogFiles {
     }
 
     /** Always as text: pods decide what their logs contain, and browsers must not run it. */
-    private static void send(Path file, RequestContext exchange) {
-        exchange.request().resume();
-        HttpServerResponse response = exchange.request().response();
+    private static void send(Path file, RequestContext requestContext) {
+        requestContext.request().resume();
+        HttpServerResponse response = requestContext.request().response();
         response.putHeader("Content-Type", "text/plain; charset=utf-8")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .sendFile(file.toString())
@@ -69,7 +69,7 @@ final class KubeletLogFiles {
                         LOG.debug("cannot send all of {}", file, failure);
                         response.reset();
                     } else {
-                        exchange.fail(failure);
+                        requestContext.fail(failure);
                     }
                 });
     }

@@ -32,34 +32,36 @@ final class KubeletPages {
     }
 
     /** Responds if the path is one of these; returns whether it is. */
-    boolean serve(List<String> path, RequestContext exchange) {
+    boolean serve(List<String> path, RequestContext requestContext) {
         if (!path.isEmpty() && path.getFirst().equals("logs")) {
-            KubeletLogFiles.serve(local, path.subList(1, path.size()), exchange);
+            KubeletLogFiles.serve(local, path.subList(1, path.size()), requestContext);
             return true;
         }
         // An encoded slash must not lead to a page whose right nobody has checked.
-        CompletionStage<Answer> answer =
-                path.stream().anyMatch(part -> part.contains("/")) ? null : answer(String.join("/", path), exchange);
+        CompletionStage<Answer> answer = path.stream().anyMatch(part -> part.contains("/"))
+                ? null
+                : answer(String.join("/", path), requestContext);
         if (answer != null) {
-            exchange.send(answer);
+            requestContext.send(answer);
         }
         return answer != null;
     }
 
-    private @Nullable CompletionStage<Answer> answer(String path, RequestContext exchange) {
+    private @Nullable CompletionStage<Answer> answer(String path, RequestContext requestContext) {
         return switch (path) {
             case "healthz", "healthz/ping" -> CompletableFuture.completedFuture(Answer.text(OK, "ok"));
             case "configz" -> local.configuration().thenApply(json -> Answer.json(OK, json));
             case "pods" -> CompletableFuture.supplyAsync(pods::answer);
             case "runningpods" -> local.runningPods().thenApply(json -> Answer.json(OK, json));
-            case "stats/summary" -> summary(!exchange.query().flag(UsageSummary.BRIEF));
+            case "stats/summary" -> summary(!requestContext.query().flag(UsageSummary.BRIEF));
             case "metrics" ->
                 CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(
-                        exchange, CertificateMetrics.of(link.identity().get().certificate(), clock.instant())));
-            case "metrics/cadvisor" -> CompletableFuture.supplyAsync(() -> MetricsAnswer.ofContainers(exchange));
-            case "metrics/probes" -> CompletableFuture.supplyAsync(() -> MetricsAnswer.ofProbes(exchange));
+                        requestContext,
+                        CertificateMetrics.of(link.identity().get().certificate(), clock.instant())));
+            case "metrics/cadvisor" -> CompletableFuture.supplyAsync(() -> MetricsAnswer.ofContainers(requestContext));
+            case "metrics/probes" -> CompletableFuture.supplyAsync(() -> MetricsAnswer.ofProbes(requestContext));
             case "metrics/slis" ->
-                CompletableFuture.supplyAsync(() -> MetricsAnswer.of(exchange, HealthMetrics.ping()));
+                CompletableFuture.supplyAsync(() -> MetricsAnswer.of(requestContext, HealthMetrics.ping()));
             case "metrics/resource" -> local.usage().thenApply(usage -> Answer.text(OK, ResourceMetricsText.of(usage)));
             default -> null;
         };

@@ -48,7 +48,7 @@ final class DiskMeter {
     private static final Duration REUSE = Duration.ofMinutes(1);
 
     /** A request that has waited so long gets the previous result. */
-    private static final long PATIENCE_SECONDS = 3;
+    private static final long TIMEOUT_SECONDS = 3;
 
     private final NodeAgentSettings settings;
     private final ContainerRuntime runtime;
@@ -73,7 +73,7 @@ final class DiskMeter {
         }
         return measuring
                 .copy()
-                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .thenApply(_ -> Optional.ofNullable(latest).map(stats::with).orElse(stats));
     }
 

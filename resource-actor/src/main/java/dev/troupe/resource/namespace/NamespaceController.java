@@ -16,6 +16,6 @@ public final class NamespaceController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new NamespaceReconciler(key, context, kinds));
+        return ReconcileLoop.forObject(key, context, new NamespaceReconciler(key, context, kinds));
     }
 }

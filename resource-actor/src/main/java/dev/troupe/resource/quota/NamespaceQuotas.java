@@ -145,7 +145,7 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
                 }
             }
             case QuotaCommand.CaughtUp caughtUp -> caughtUp();
-            case QuotaCommand.LookedInVain(long id) -> looking.remove(id);
+            case QuotaCommand.LookupFailed(long id) -> looking.remove(id);
             case QuotaCommand.Tick tick -> tick();
             case QuotaCommand.StatusDue due -> status.write(ledger);
             case QuotaCommand.StatusWritten(StoredObject quota) -> {
@@ -257,7 +257,7 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
                                     ? new QuotaCommand.Settled(namespace, write.id(), object.revision())
                                     : isAbsent(failure)
                                             ? new QuotaCommand.Settled(namespace, write.id(), 0)
-                                            : new QuotaCommand.LookedInVain(write.id()));
+                                            : new QuotaCommand.LookupFailed(write.id()));
         }
     }
 

@@ -51,7 +51,7 @@ public sealed interface QuotaCommand {
     record Opened() implements QuotaCommand {}
 
     /** The entity did not tell the result of a charged write. */
-    record LookedInVain(long id) implements QuotaCommand {}
+    record LookupFailed(long id) implements QuotaCommand {}
 
     /** Time to look after charges without a result. */
     record Tick() implements QuotaCommand {}

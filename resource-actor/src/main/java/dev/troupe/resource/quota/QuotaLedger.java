@@ -70,7 +70,7 @@ public final class QuotaLedger extends InformerBehavior<QuotaCommand> {
             }
             case QuotaCommand.Synced synced -> {}
             case QuotaCommand.Opened opened -> {}
-            case QuotaCommand.LookedInVain vain -> {}
+            case QuotaCommand.LookupFailed failed -> {}
             case QuotaCommand.Tick tick -> {}
             case QuotaCommand.StatusDue due -> {}
             case QuotaCommand.StatusWritten written -> {}

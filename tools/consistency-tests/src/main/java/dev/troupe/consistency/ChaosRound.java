@@ -37,7 +37,7 @@ final class ChaosRound {
     private static final int SHORTEST_FAULT_MILLIS = 500;
     private static final int LONGEST_FAULT_MILLIS = 12_000;
     private static final int LONGEST_BREAK_MILLIS = 2000;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
     private final ChaosCluster cluster;
     private final Random random;
@@ -90,10 +90,11 @@ final class ChaosRound {
         try (widgets) {
             if (violations.isEmpty()) {
                 violations.addAll(jobs.violations());
-                violations.addAll(playground.settle(PATIENCE));
-                violations.addAll(recording.settle(PATIENCE));
-                violations.addAll(widgets.settle(PATIENCE));
-                violations.addAll(new RoundVerdict(cluster, objects, history).of(registers, followers, PATIENCE));
+                violations.addAll(playground.settle(RECOVERY_TIMEOUT));
+                violations.addAll(recording.settle(RECOVERY_TIMEOUT));
+                violations.addAll(widgets.settle(RECOVERY_TIMEOUT));
+                violations.addAll(
+                        new RoundVerdict(cluster, objects, history).of(registers, followers, RECOVERY_TIMEOUT));
             }
         } finally {
             closeAll(followers);
@@ -101,7 +102,7 @@ final class ChaosRound {
         playground.remove();
         if (violations.isEmpty()) {
             say.accept("compaction, and a restart of all nodes");
-            violations.addAll(names.restartAndCheck(PATIENCE));
+            violations.addAll(names.restartAndCheck(RECOVERY_TIMEOUT));
         }
         return report(followers);
     }
@@ -146,9 +147,9 @@ final class ChaosRound {
             return;
         }
         try (ClusterHealth health = health()) {
-            health.await(PATIENCE)
+            health.await(RECOVERY_TIMEOUT)
                     .ifPresent(what -> violations.add(new Violation(
-                            "the cluster heals", PATIENCE.toSeconds() + " s after " + fault + ": " + what)));
+                            "the cluster heals", RECOVERY_TIMEOUT.toSeconds() + " s after " + fault + ": " + what)));
         }
     }
 

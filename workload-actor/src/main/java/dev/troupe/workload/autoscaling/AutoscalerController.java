@@ -19,6 +19,6 @@ public final class AutoscalerController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new AutoscalerReconciler(context, kinds, metrics));
+        return ReconcileLoop.forObject(key, context, new AutoscalerReconciler(context, kinds, metrics));
     }
 }

@@ -10,6 +10,6 @@ public final class CronJobController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new CronJobReconciler(context));
+        return ReconcileLoop.forObject(key, context, new CronJobReconciler(context));
     }
 }

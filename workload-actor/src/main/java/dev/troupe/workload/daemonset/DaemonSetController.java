@@ -25,6 +25,6 @@ public final class DaemonSetController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new DaemonSetReconciler(context, randoms.get()));
+        return ReconcileLoop.forObject(key, context, new DaemonSetReconciler(context, randoms.get()));
     }
 }

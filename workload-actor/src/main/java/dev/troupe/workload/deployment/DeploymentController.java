@@ -10,6 +10,6 @@ public final class DeploymentController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new DeploymentReconciler(context));
+        return ReconcileLoop.forObject(key, context, new DeploymentReconciler(context));
     }
 }

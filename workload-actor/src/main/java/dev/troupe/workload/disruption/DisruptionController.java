@@ -16,6 +16,6 @@ public final class DisruptionController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new DisruptionBudgetReconciler(context, kinds));
+        return ReconcileLoop.forObject(key, context, new DisruptionBudgetReconciler(context, kinds));
     }
 }

@@ -23,6 +23,6 @@ public final class JobController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new JobReconciler(context, randoms.get()));
+        return ReconcileLoop.forObject(key, context, new JobReconciler(context, randoms.get()));
     }
 }

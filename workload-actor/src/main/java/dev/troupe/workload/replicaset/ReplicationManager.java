@@ -25,7 +25,7 @@ public final class ReplicationManager implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(
+        return ReconcileLoop.forObject(
                 key, context, new ReplicaSetReconciler(context, ReplicatedKind.REPLICATION_CONTROLLER, randoms.get()));
     }
 }

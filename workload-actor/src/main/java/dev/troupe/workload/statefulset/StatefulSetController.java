@@ -18,6 +18,6 @@ public final class StatefulSetController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.beside(key, context, new StatefulSetReconciler(key, context, stopAfter));
+        return ReconcileLoop.forObject(key, context, new StatefulSetReconciler(key, context, stopAfter));
     }
 }

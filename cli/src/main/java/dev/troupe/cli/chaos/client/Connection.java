@@ -23,7 +23,7 @@ import javax.net.ssl.SSLContext;
 public final class Connection implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(4);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
     private static final long LOOK_EVERY_MILLIS = 100;
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
@@ -144,7 +144,7 @@ public final class Connection implements AutoCloseable {
 
     /** @param alsoDone the code of the error after which nothing is left to do */
     private Reply insist(String method, String path, String body, int alsoDone) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + RETRY_TIMEOUT.toNanos();
         while (true) {
             Optional<Reply> reply = body.isEmpty() ? send(method, path) : send(method, path, "application/json", body);
             if (reply.isPresent() && (reply.get().isDone() || reply.get().code() == alsoDone)) {

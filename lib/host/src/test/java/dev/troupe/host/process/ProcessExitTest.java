@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class ProcessExitTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** A shell that was replaced by another program reads no exit codes. */
     @Test
@@ -14,14 +14,14 @@ class ProcessExitTest {
         Process parent = new ProcessBuilder("sh", "-c", "sleep 0 & exec sleep 1000").start();
         try {
             ProcessHandle child = firstChild(parent);
-            assertThat(ProcessExit.await(child, PATIENCE)).isTrue();
+            assertThat(ProcessExit.await(child, TIMEOUT)).isTrue();
             assertThat(child.isAlive()).as("to ProcessHandle").isTrue();
             assertThat(ProcessExit.hasEnded(parent.toHandle())).isFalse();
             assertThat(ProcessExit.await(parent.toHandle(), Duration.ZERO)).isFalse();
         } finally {
             parent.destroyForcibly();
         }
-        assertThat(ProcessExit.await(parent.toHandle(), PATIENCE)).isTrue();
+        assertThat(ProcessExit.await(parent.toHandle(), TIMEOUT)).isTrue();
         parent.waitFor();
         assertThat(ProcessExit.hasEnded(parent.toHandle())).isTrue();
     }
@@ -30,14 +30,14 @@ class ProcessExitTest {
     void anInterruptedThreadDoesNotWait() {
         Thread.currentThread().interrupt();
         try {
-            assertThat(ProcessExit.await(ProcessHandle.current(), PATIENCE)).isFalse();
+            assertThat(ProcessExit.await(ProcessHandle.current(), TIMEOUT)).isFalse();
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
     }
 
     private static ProcessHandle firstChild(Process parent) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
             var child = parent.children().findFirst();
             if (child.isPresent()) {

@@ -25,8 +25,11 @@ final class ChannelTraffic extends MessageTraffic implements SpdyClient.Listener
     private @Nullable ServerWebSocket client;
     private @Nullable NetSocket backend;
 
-    ChannelTraffic(RequestContext exchange, SubProtocol protocol, Channels channels) {
-        super(exchange, protocol, protocol.endsWithStatus() ? channels.spdyProtocol() : channels.plainSpdyProtocol());
+    ChannelTraffic(RequestContext requestContext, SubProtocol protocol, Channels channels) {
+        super(
+                requestContext,
+                protocol,
+                protocol.endsWithStatus() ? channels.spdyProtocol() : channels.plainSpdyProtocol());
         this.channels = channels;
     }
 

@@ -23,15 +23,15 @@ final class HandedThrough implements Tunnel.Traffic {
     private static final Set<String> NOT_PASSED =
             Set.of("host", "authorization", "cookie", "content-length", "transfer-encoding", "expect", REVISION);
 
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
 
-    HandedThrough(RequestContext exchange) {
-        this.exchange = exchange;
+    HandedThrough(RequestContext requestContext) {
+        this.requestContext = requestContext;
     }
 
     @Override
     public Tunnel.Request request() {
-        HttpServerRequest request = exchange.request();
+        HttpServerRequest request = requestContext.request();
         List<Map.Entry<String, String>> headers = request.headers().entries().stream()
                 .filter(header -> isPassed(header.getKey()))
                 .toList();
@@ -46,12 +46,12 @@ final class HandedThrough implements Tunnel.Traffic {
 
     @Override
     public void begin(NetSocket backend, ResponseHead answer, Buffer early) {
-        HttpServerResponse response = exchange.request().response();
+        HttpServerResponse response = requestContext.request().response();
         answer.headers().forEach(header -> response.headers().add(header.getKey(), header.getValue()));
-        exchange.request().toNetSocket().onComplete(upgraded -> {
+        requestContext.request().toNetSocket().onComplete(upgraded -> {
             if (upgraded.failed()) {
                 LOG.warn("cannot take over the connection", upgraded.cause());
-                exchange.request().connection().close();
+                requestContext.request().connection().close();
                 backend.close();
                 return;
             }

@@ -15,7 +15,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
     /** The code of HTTP/2. With 0, clients may take the stream for complete. */
     private static final long INTERNAL_ERROR = 2;
 
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final HttpServerResponse response;
     private final boolean followed;
     private Flow.@Nullable Subscription subscription;
@@ -25,15 +25,15 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
     /**
      * @param followed whether the log may have no output for long, so that the headers must be sent before
      */
-    LogResponse(RequestContext exchange, boolean followed) {
-        this.exchange = exchange;
+    LogResponse(RequestContext requestContext, boolean followed) {
+        this.requestContext = requestContext;
         this.followed = followed;
-        this.response = exchange.request().response();
+        this.response = requestContext.request().response();
     }
 
     @Override
     public void onSubscribe(Flow.Subscription made) {
-        exchange.context().runOnContext(ignored -> {
+        requestContext.context().runOnContext(ignored -> {
             subscription = made;
             response.closeHandler(gone -> cancel());
             response.exceptionHandler(failure -> cancel());
@@ -54,7 +54,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
         byte[] copy = new byte[chunk.remaining()];
         chunk.get(copy);
         Buffer bytes = Buffer.buffer(copy);
-        exchange.context().runOnContext(ignored -> {
+        requestContext.context().runOnContext(ignored -> {
             if (closed) {
                 return;
             }
@@ -70,7 +70,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
 
     @Override
     public void onError(Throwable failure) {
-        exchange.context().runOnContext(ignored -> {
+        requestContext.context().runOnContext(ignored -> {
             if (closed) {
                 return;
             }
@@ -80,14 +80,14 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
                 // incomplete.
                 response.reset(INTERNAL_ERROR);
             } else {
-                exchange.fail(failure);
+                requestContext.fail(failure);
             }
         });
     }
 
     @Override
     public void onComplete() {
-        exchange.context().runOnContext(ignored -> {
+        requestContext.context().runOnContext(ignored -> {
             if (!closed) {
                 closed = true;
                 begin();

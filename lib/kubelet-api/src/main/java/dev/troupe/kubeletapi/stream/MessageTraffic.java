@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 abstract class MessageTraffic implements Tunnel.Traffic {
     private static final Logger LOG = LoggerFactory.getLogger(MessageTraffic.class);
 
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final String spdyProtocol;
     protected final SubProtocol protocol;
     private boolean over;
@@ -27,34 +27,34 @@ abstract class MessageTraffic implements Tunnel.Traffic {
     /**
      * @param spdyProtocol the protocol over SPDY
      */
-    MessageTraffic(RequestContext exchange, SubProtocol protocol, String spdyProtocol) {
-        this.exchange = exchange;
+    MessageTraffic(RequestContext requestContext, SubProtocol protocol, String spdyProtocol) {
+        this.requestContext = requestContext;
         this.protocol = protocol;
         this.spdyProtocol = spdyProtocol;
     }
 
     /** @throws ApiException 403 if none of the client's protocols is supported, 400 if ports are missing */
-    static MessageTraffic of(StreamRequest wanted, RequestContext exchange) {
+    static MessageTraffic of(StreamRequest wanted, RequestContext requestContext) {
         return switch (wanted) {
             case StreamRequest.Exec exec ->
                 new ChannelTraffic(
-                        exchange,
-                        WebSockets.choose(exchange.request(), SubProtocol.COMMANDS),
+                        requestContext,
+                        WebSockets.choose(requestContext.request(), SubProtocol.COMMANDS),
                         Channels.ofCommand(exec.stdin(), exec.stdout(), exec.stderr(), exec.tty()));
             case StreamRequest.Attach attach ->
                 new ChannelTraffic(
-                        exchange,
-                        WebSockets.choose(exchange.request(), SubProtocol.COMMANDS),
+                        requestContext,
+                        WebSockets.choose(requestContext.request(), SubProtocol.COMMANDS),
                         Channels.ofCommand(attach.stdin(), attach.stdout(), attach.stderr(), attach.tty()));
             case StreamRequest.PortForward forward -> {
-                SubProtocol protocol = WebSockets.choose(exchange.request(), SubProtocol.PORTS);
+                SubProtocol protocol = WebSockets.choose(requestContext.request(), SubProtocol.PORTS);
                 if (protocol == SubProtocol.TUNNEL) {
-                    yield new TunnelledTraffic(exchange);
+                    yield new TunnelledTraffic(requestContext);
                 }
                 if (forward.ports().isEmpty()) {
                     throw ApiException.badRequest("query parameter \"ports\" is required");
                 }
-                yield new ChannelTraffic(exchange, protocol, Channels.ofPorts(forward.ports()));
+                yield new ChannelTraffic(requestContext, protocol, Channels.ofPorts(forward.ports()));
             }
         };
     }
@@ -71,7 +71,7 @@ abstract class MessageTraffic implements Tunnel.Traffic {
 
     @Override
     public void begin(NetSocket backend, ResponseHead answer, Buffer early) {
-        WebSockets.accept(exchange.request(), protocol).onComplete(accepted -> {
+        WebSockets.accept(requestContext.request(), protocol).onComplete(accepted -> {
             if (accepted.failed()) {
                 LOG.debug("no WebSocket with a client", accepted.cause());
                 backend.close();

@@ -23,19 +23,20 @@ public final class PodStreams {
      *
      * @throws ApiException 400 if the client does not request an upgrade, 403 if none of its protocols is supported
      */
-    public void stream(NodeAccess.StreamRequest wanted, RequestContext exchange) {
-        HttpServerRequest http = exchange.request();
+    public void stream(NodeAccess.StreamRequest wanted, RequestContext requestContext) {
+        HttpServerRequest http = requestContext.request();
         if (http.version() != HttpVersion.HTTP_1_1 || !asksForUpgrade(http)) {
             throw ApiException.badRequest("Upgrade request required");
         }
-        Tunnel.Traffic traffic =
-                WebSockets.isAskedFor(http) ? MessageTraffic.of(wanted, exchange) : new HandedThrough(exchange);
+        Tunnel.Traffic traffic = WebSockets.isAskedFor(http)
+                ? MessageTraffic.of(wanted, requestContext)
+                : new HandedThrough(requestContext);
         pods.stream(wanted)
-                .whenComplete((target, failure) -> exchange.context().runOnContext(ignored -> {
+                .whenComplete((target, failure) -> requestContext.context().runOnContext(ignored -> {
                     if (failure != null) {
-                        exchange.fail(failure);
+                        requestContext.fail(failure);
                     } else {
-                        new Tunnel(exchange, dialer, target, traffic).open();
+                        new Tunnel(requestContext, dialer, target, traffic).open();
                     }
                 }));
     }
@@ -48,22 +49,23 @@ public final class PodStreams {
     }
 
     /** Streams a container's log. */
-    public void log(NodeAccess.LogRequest wanted, RequestContext exchange) {
-        HttpServerRequest http = exchange.request();
+    public void log(NodeAccess.LogRequest wanted, RequestContext requestContext) {
+        HttpServerRequest http = requestContext.request();
         SubProtocol protocol = WebSockets.isAskedFor(http) ? WebSockets.choose(http, SubProtocol.LOGS) : null;
         if (protocol != null) {
             http.pause();
         }
         pods.logs(wanted).whenComplete((publisher, failure) -> {
             if (failure != null) {
-                exchange.fail(failure);
+                requestContext.fail(failure);
             } else if (protocol != null) {
-                exchange.context()
+                requestContext
+                        .context()
                         .runOnContext(ignored -> WebSockets.accept(http, protocol)
-                                .onSuccess(client ->
-                                        publisher.subscribe(new LogMessages(exchange.context(), client, protocol))));
+                                .onSuccess(client -> publisher.subscribe(
+                                        new LogMessages(requestContext.context(), client, protocol))));
             } else {
-                publisher.subscribe(new LogResponse(exchange, wanted.follow()));
+                publisher.subscribe(new LogResponse(requestContext, wanted.follow()));
             }
         });
     }

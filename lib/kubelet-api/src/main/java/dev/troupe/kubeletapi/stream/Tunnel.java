@@ -40,7 +40,7 @@ final class Tunnel {
     /** A request without a body. */
     record Request(String method, List<Map.Entry<String, String>> headers) {}
 
-    private final RequestContext exchange;
+    private final RequestContext requestContext;
     private final Dialer dialer;
     private final StreamTarget target;
     private final Traffic traffic;
@@ -48,8 +48,8 @@ final class Tunnel {
     private long timer = -1;
     private boolean decided;
 
-    Tunnel(RequestContext exchange, Dialer dialer, StreamTarget target, Traffic traffic) {
-        this.exchange = exchange;
+    Tunnel(RequestContext requestContext, Dialer dialer, StreamTarget target, Traffic traffic) {
+        this.requestContext = requestContext;
         this.dialer = dialer;
         this.target = target;
         this.traffic = traffic;
@@ -60,8 +60,8 @@ final class Tunnel {
             if (connected.failed()) {
                 String why = DialFailure.text(target.authority(), connected.cause());
                 LOG.warn("cannot reach {}: {}", target.authority(), why);
-                exchange.fail(DialFailure.refusal("error dialing backend: " + why));
-            } else if (exchange.request().response().closed()) {
+                requestContext.fail(DialFailure.refusal("error dialing backend: " + why));
+            } else if (requestContext.request().response().closed()) {
                 connected.result().close();
             } else {
                 ask(connected.result());
@@ -73,10 +73,11 @@ final class Tunnel {
         backend.handler(bytes -> answered(backend, bytes));
         backend.closeHandler(gone -> refuse(backend, "the streaming server closed the connection"));
         backend.exceptionHandler(failure -> LOG.debug("stream of {} broke", target.authority(), failure));
-        timer = exchange.context()
+        timer = requestContext
+                .context()
                 .owner()
                 .setTimer(ANSWER_MILLIS, late -> refuse(backend, "the streaming server does not respond"));
-        exchange.request().response().closeHandler(gone -> backend.close());
+        requestContext.request().response().closeHandler(gone -> backend.close());
         backend.write(head());
     }
 
@@ -142,7 +143,7 @@ final class Tunnel {
             });
             backend.closeHandler(gone -> passRefusal(backend, head));
             if (length.isEmpty()) {
-                exchange.context().owner().setTimer(ANSWER_MILLIS / 30, waited -> passRefusal(backend, head));
+                requestContext.context().owner().setTimer(ANSWER_MILLIS / 30, waited -> passRefusal(backend, head));
             }
         }
     }
@@ -163,7 +164,7 @@ final class Tunnel {
         byte[] body = received.getBytes(head.length(), received.length());
         String type = head.header("Content-Type");
         String retryAfter = head.header("Retry-After");
-        exchange.send(new Answer(
+        requestContext.send(new Answer(
                 head.code(),
                 type.isEmpty() ? "text/plain; charset=utf-8" : type,
                 body,
@@ -175,13 +176,13 @@ final class Tunnel {
     private void refuse(NetSocket backend, String why) {
         if (!decided) {
             decide();
-            exchange.fail(ApiException.internal(why));
+            requestContext.fail(ApiException.internal(why));
             backend.close();
         }
     }
 
     private void decide() {
         decided = true;
-        exchange.context().owner().cancelTimer(timer);
+        requestContext.context().owner().cancelTimer(timer);
     }
 }

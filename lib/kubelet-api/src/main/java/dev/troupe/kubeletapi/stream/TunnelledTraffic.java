@@ -12,8 +12,8 @@ final class TunnelledTraffic extends MessageTraffic {
     private @Nullable ServerWebSocket client;
     private @Nullable NetSocket backend;
 
-    TunnelledTraffic(RequestContext exchange) {
-        super(exchange, SubProtocol.TUNNEL, Channels.PORT_FORWARD);
+    TunnelledTraffic(RequestContext requestContext) {
+        super(requestContext, SubProtocol.TUNNEL, Channels.PORT_FORWARD);
     }
 
     @Override

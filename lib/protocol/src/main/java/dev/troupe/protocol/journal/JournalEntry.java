@@ -31,7 +31,7 @@ public final class JournalEntry {
 
     /** Creates an entry from this node's memory: committed, and without its event. */
     public static JournalEntry recovered(ChangeType type, StoredObject object) {
-        JournalEntry entry = new JournalEntry(type, ObjectEvent.untold(), object);
+        JournalEntry entry = new JournalEntry(type, ObjectEvent.unknown(), object);
         entry.object = object;
         return entry;
     }
@@ -44,7 +44,7 @@ public final class JournalEntry {
         return type;
     }
 
-    /** What happened; {@link ObjectEvent#untold()} in an entry from which an entity recovered. */
+    /** What happened; {@link ObjectEvent#unknown()} in an entry from which an entity recovered. */
     public ObjectEvent event() {
         return event;
     }

@@ -30,9 +30,9 @@ public final class ImageVolumes {
     }
 
     /** Why the image of a volume that the container mounts is missing; empty if no failure is known. */
-    public static Optional<PodWorkerState.ImageState.Failed> failure(Container container, PodWorkerState memory) {
+    public static Optional<PodWorkerState.ImageState.Failed> failure(Container container, PodWorkerState workerState) {
         for (VolumeMount mount : container.getVolumeMounts()) {
-            if (memory.images().get(PREFIX + mount.getName()) instanceof PodWorkerState.ImageState.Failed failed) {
+            if (workerState.images().get(PREFIX + mount.getName()) instanceof PodWorkerState.ImageState.Failed failed) {
                 return Optional.of(failed);
             }
         }

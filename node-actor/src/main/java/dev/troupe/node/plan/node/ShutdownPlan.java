@@ -23,13 +23,13 @@ public final class ShutdownPlan {
     public static Plan plan(
             @Nullable Pod pod,
             ObservedPodState observed,
-            PodWorkerState memory,
+            PodWorkerState workerState,
             DesiredPodState goal,
             PodShutdown shutdown,
             Instant now) {
         DesiredPodState.End own = switch (goal) {
             case DesiredPodState.End end -> end;
-            case DesiredPodState.Run run -> afterGrace(pod, memory, now);
+            case DesiredPodState.Run run -> afterGrace(pod, workerState, now);
         };
         Instant deadline = own.deadline().isBefore(shutdown.deadline()) ? own.deadline() : shutdown.deadline();
         if (pod != null && !own.remove() && !Pods.hasTerminalPhase(pod)) {
@@ -41,11 +41,11 @@ public final class ShutdownPlan {
                 return new Plan(List.of(), drained);
             }
         }
-        return EndPlan.plan(pod, observed, memory, new DesiredPodState.End(own.remove(), deadline), now);
+        return EndPlan.plan(pod, observed, workerState, new DesiredPodState.End(own.remove(), deadline), now);
     }
 
-    private static DesiredPodState.End afterGrace(@Nullable Pod pod, PodWorkerState memory, Instant now) {
-        Instant since = memory.terminatingSince() == null ? now : memory.terminatingSince();
+    private static DesiredPodState.End afterGrace(@Nullable Pod pod, PodWorkerState workerState, Instant now) {
+        Instant since = workerState.terminatingSince() == null ? now : workerState.terminatingSince();
         long graceSeconds = pod == null ? DesiredPodState.ORPHAN_GRACE_SECONDS : Pods.graceSeconds(pod);
         return new DesiredPodState.End(false, since.plusSeconds(graceSeconds));
     }

@@ -31,7 +31,7 @@ public final class ContainerStatuses {
     private final Pod pod;
     private final JsonNode current;
     private final ObservedPodState observed;
-    private final PodWorkerState memory;
+    private final PodWorkerState workerState;
     private final boolean running;
     private final PodStatusPlan.Host host;
     private final Instant now;
@@ -44,14 +44,14 @@ public final class ContainerStatuses {
             Pod pod,
             JsonNode current,
             ObservedPodState observed,
-            PodWorkerState memory,
+            PodWorkerState workerState,
             boolean running,
             PodStatusPlan.Host host,
             Instant now) {
         this.pod = pod;
         this.current = current;
         this.observed = observed;
-        this.memory = memory;
+        this.workerState = workerState;
         this.running = running;
         this.host = host;
         this.now = now;
@@ -110,7 +110,7 @@ public final class ContainerStatuses {
         int restarts = before.path("restartCount").asInt(0);
         status.put("restartCount", instance == null ? restarts : instance.attempt());
         if (runs && instance != null) {
-            resources(Resizing.of(pod, container, instance, memory), status);
+            resources(Resizing.of(pod, container, instance, workerState), status);
         }
         status.put("started", started);
         status.set("state", state);
@@ -157,7 +157,7 @@ public final class ContainerStatuses {
         return switch (instance.phase()) {
             case CREATED -> waiting(container, before);
             case RUNNING -> {
-                if (memory.busyStarting(container.getName())) {
+                if (workerState.busyStarting(container.getName())) {
                     yield waiting(container, before);
                 }
                 ObjectNode state = Json.object();
@@ -180,10 +180,10 @@ public final class ContainerStatuses {
                 .orElse(false);
         return inNewSandbox
                 || isHeldBack(container)
-                || memory.startFailures().containsKey(name)
-                || memory.images().get(name) instanceof PodWorkerState.ImageState.Failed
+                || workerState.startFailures().containsKey(name)
+                || workerState.images().get(name) instanceof PodWorkerState.ImageState.Failed
                 || (before.path("state").has("waiting")
-                        && (memory.busyStarting(name) || memory.busy(PodAction.imageKey(name))));
+                        && (workerState.busyStarting(name) || workerState.busy(PodAction.imageKey(name))));
     }
 
     private boolean willRunAgain(Container container, Instance instance) {
@@ -201,10 +201,10 @@ public final class ContainerStatuses {
         ObjectNode state = Json.object();
         ObjectNode waiting = state.putObject("waiting");
         String name = container.getName();
-        PodWorkerState.StartFailure failure = memory.startFailures().get(name);
-        BackOffEntry backOff = memory.restarts().get(name);
-        Optional<PodWorkerState.ImageState.Failed> ofVolume = ImageVolumes.failure(container, memory);
-        if (memory.images().get(name) instanceof PodWorkerState.ImageState.Failed failed) {
+        PodWorkerState.StartFailure failure = workerState.startFailures().get(name);
+        BackOffEntry backOff = workerState.restarts().get(name);
+        Optional<PodWorkerState.ImageState.Failed> ofVolume = ImageVolumes.failure(container, workerState);
+        if (workerState.images().get(name) instanceof PodWorkerState.ImageState.Failed failed) {
             imageFailure(failed, waiting);
         } else if (ofVolume.isPresent()) {
             imageFailure(ofVolume.get(), waiting);
@@ -217,7 +217,7 @@ public final class ContainerStatuses {
         } else if (failure != null) {
             waiting.put("message", failure.message()).put("reason", failure.reason());
         } else if (before.path("state").path("waiting") instanceof ObjectNode same
-                && memory.busyStarting(name)
+                && workerState.busyStarting(name)
                 && !isImageTrouble(Json.text(same, "reason"))) {
             state.set("waiting", same.deepCopy());
         } else {
@@ -229,8 +229,8 @@ public final class ContainerStatuses {
 
     /** Whether the container is in crash loop back-off; false while it is being restarted. */
     private boolean isHeldBack(Container container) {
-        return !memory.busyStarting(container.getName())
-                && RestartBackOff.crashLoopUntil(pod, container, observed, memory, now) != null;
+        return !workerState.busyStarting(container.getName())
+                && RestartBackOff.crashLoopUntil(pod, container, observed, workerState, now) != null;
     }
 
     private static boolean isImageTrouble(String reason) {
@@ -305,13 +305,13 @@ public final class ContainerStatuses {
 
     private boolean isStarted(Container container, @Nullable Instance instance) {
         PodWorkerState.Verdict verdict =
-                instance == null ? null : memory.verdicts().get(instance.id());
+                instance == null ? null : workerState.verdicts().get(instance.id());
         return verdict == null ? container.getStartupProbe() == null : verdict.started();
     }
 
     private boolean isReady(Container container, @Nullable Instance instance) {
         PodWorkerState.Verdict verdict =
-                instance == null ? null : memory.verdicts().get(instance.id());
+                instance == null ? null : workerState.verdicts().get(instance.id());
         return verdict == null ? container.getReadinessProbe() == null : verdict.ready();
     }
 

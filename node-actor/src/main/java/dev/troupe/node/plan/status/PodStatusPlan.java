@@ -52,9 +52,9 @@ public final class PodStatusPlan {
      * @param current the status that the API has
      */
     public static ObjectNode status(
-            Pod pod, JsonNode current, ObservedPodState observed, PodWorkerState memory, Host host, Instant now) {
+            Pod pod, JsonNode current, ObservedPodState observed, PodWorkerState workerState, Host host, Instant now) {
         ObjectNode status = Json.object();
-        PodWorkerState.Rejection rejection = memory.rejection();
+        PodWorkerState.Rejection rejection = workerState.rejection();
         status.put("startTime", current.path("startTime").asText(Timestamps.format(now)));
         Long generation = pod.getMetadata().getGeneration();
         if (generation != null) {
@@ -66,26 +66,27 @@ public final class PodStatusPlan {
             copy(current, status, "conditions");
             return status;
         }
-        boolean running = DesiredPodState.of(pod, observed, memory, 0, now) instanceof DesiredPodState.Run;
-        ContainerStatuses containers = new ContainerStatuses(pod, current, observed, memory, running, host, now);
+        boolean running = DesiredPodState.of(pod, observed, workerState, 0, now) instanceof DesiredPodState.Run;
+        ContainerStatuses containers = new ContainerStatuses(pod, current, observed, workerState, running, host, now);
         ArrayNode init = containers.init();
         ArrayNode ordinary = containers.ordinary();
-        String coming = phase(pod, current, memory, init, ordinary, running);
-        String phase = shown(coming, PodPhase.of(current), observed, memory);
+        String coming = phase(pod, current, workerState, init, ordinary, running);
+        String phase = shown(coming, PodPhase.of(current), observed, workerState);
         boolean sandboxReady = observed.readySandbox().isPresent() && !PodPhase.isTerminal(phase);
         status.put("phase", phase);
-        reason(current, memory, status);
+        reason(current, workerState, status);
         PodConditions conditions = new PodConditions(pod, current.path("conditions"), now);
-        conditions.resize(memory.unmet(), Resizing.isUnderWay(pod, observed, memory), memory.resizeFailure());
-        if (memory.ended() != null && memory.ended().disrupted()) {
-            conditions.disrupted(memory.ended().message());
+        conditions.resize(
+                workerState.unmet(), Resizing.isUnderWay(pod, observed, workerState), workerState.resizeFailure());
+        if (workerState.ended() != null && workerState.ended().disrupted()) {
+            conditions.disrupted(workerState.ended().message());
         }
-        if (memory.shutdown() != null) {
+        if (workerState.shutdown() != null) {
             conditions.nodeShutsDown();
         }
         status.set("conditions", conditions.update(sandboxReady, coming, init, ordinary));
         addresses(pod, current, observed, host, status);
-        resources(pod, memory, status);
+        resources(pod, workerState, status);
         setUnlessEmpty(status, "initContainerStatuses", init);
         setUnlessEmpty(status, "containerStatuses", ordinary);
         setUnlessEmpty(status, "ephemeralContainerStatuses", containers.ephemeral());
@@ -108,13 +109,18 @@ public final class PodStatusPlan {
     }
 
     private static String phase(
-            Pod pod, JsonNode current, PodWorkerState memory, ArrayNode init, ArrayNode ordinary, boolean running) {
+            Pod pod,
+            JsonNode current,
+            PodWorkerState workerState,
+            ArrayNode init,
+            ArrayNode ordinary,
+            boolean running) {
         String before = PodPhase.of(current);
         if (PodPhase.isTerminal(before)) {
             return before;
         }
-        if (memory.ended() != null) {
-            return memory.ended().phase();
+        if (workerState.ended() != null) {
+            return workerState.ended().phase();
         }
         // A pod that is being deleted keeps its phase while containers run; after that their exit codes decide.
         boolean over = !running && allOver(ordinary);
@@ -125,8 +131,8 @@ public final class PodStatusPlan {
      * Reports a phase that ends the pod only after its last container: others then reuse the pod's ports and resources.
      * The conditions already show before that the pod must not get traffic.
      */
-    private static String shown(String coming, String before, ObservedPodState observed, PodWorkerState memory) {
-        boolean runs = observed.anyRunning() || memory.isMaking();
+    private static String shown(String coming, String before, ObservedPodState observed, PodWorkerState workerState) {
+        boolean runs = observed.anyRunning() || workerState.isMaking();
         if (!runs || !PodPhase.isTerminal(coming) || PodPhase.isTerminal(before)) {
             return coming;
         }
@@ -142,10 +148,10 @@ public final class PodStatusPlan {
         return true;
     }
 
-    private static void reason(JsonNode current, PodWorkerState memory, ObjectNode status) {
-        if (memory.ended() != null && PodPhase.isTerminal(PodPhase.of(status))) {
-            status.put("reason", memory.ended().reason())
-                    .put("message", memory.ended().message());
+    private static void reason(JsonNode current, PodWorkerState workerState, ObjectNode status) {
+        if (workerState.ended() != null && PodPhase.isTerminal(PodPhase.of(status))) {
+            status.put("reason", workerState.ended().reason())
+                    .put("message", workerState.ended().message());
         } else if (PodPhase.isTerminal(PodPhase.of(current))) {
             copy(current, status, "reason");
             copy(current, status, "message");
@@ -168,8 +174,8 @@ public final class PodStatusPlan {
     }
 
     /** The resources of the pod as a whole; most pods have only those of their containers. */
-    private static void resources(Pod pod, PodWorkerState memory, ObjectNode status) {
-        ResourceRequirements has = Resizing.ofPod(pod, memory);
+    private static void resources(Pod pod, PodWorkerState workerState, ObjectNode status) {
+        ResourceRequirements has = Resizing.ofPod(pod, workerState);
         if (has != null) {
             status.set("resources", Json.toTree(has));
         }
