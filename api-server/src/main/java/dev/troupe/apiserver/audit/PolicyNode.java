@@ -44,7 +44,7 @@ record PolicyNode(String path, JsonNode tree) {
     String text(String field) {
         JsonNode value = value(field);
         if (!value.isTextual() && !value.isMissingNode()) {
-            throw invalid(field, "must be a text, but is " + value);
+            throw invalid(field, "must be a string, but is " + value);
         }
         return value.asText("");
     }

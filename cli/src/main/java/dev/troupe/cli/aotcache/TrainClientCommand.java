@@ -34,7 +34,7 @@ public final class TrainClientCommand implements Callable<Integer> {
     private static final List<String> PACKAGES = TrainingClasses.directories(
             UpCommand.class, ApiHttpClient.class, ClusterState.class, Preflight.class, EmbeddedPostgres.class);
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "The folder of the training run.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "The directory of the training run.")
     private Path directory = Path.of("train");
 
     @Parameters(index = "1", paramLabel = "URL", description = "The API of its node.")

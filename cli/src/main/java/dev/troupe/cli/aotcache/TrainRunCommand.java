@@ -28,7 +28,7 @@ public final class TrainRunCommand implements Callable<Integer> {
     /** Enough that the JVM optimizes what runs once for each of them. */
     private static final int MANY_OBJECTS = 1000;
 
-    @Parameters(paramLabel = "DIR", description = "A folder for the node's state, which the caller removes.")
+    @Parameters(paramLabel = "DIR", description = "A directory for the node's state, which the caller removes.")
     private Path directory = Path.of("train");
 
     @Override

@@ -56,7 +56,7 @@ record PlanFields(String path, JsonNode object) {
     String text(String field, String otherwise) {
         JsonNode value = field(field);
         if (!value.isMissingNode() && !value.isTextual()) {
-            throw wrong(field, "must be a text, not " + value);
+            throw wrong(field, "must be a string, not " + value);
         }
         return value.asText(otherwise);
     }
@@ -111,7 +111,7 @@ record PlanFields(String path, JsonNode object) {
         List<String> texts = new ArrayList<>();
         for (JsonNode item : list(field)) {
             if (!item.isTextual()) {
-                throw wrong(field, "must contain texts, not " + item);
+                throw wrong(field, "must contain strings, not " + item);
             }
             texts.add(item.asText());
         }

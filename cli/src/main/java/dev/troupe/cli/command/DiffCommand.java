@@ -19,16 +19,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description =
-                "Shows what differs between two moments: objects that were added (+), removed (-) or changed (~).",
-        footer = {"", RestoreCommand.MOMENT})
+                "Shows what differs between two points in time: objects that were added (+), removed (-) or changed (~).",
+        footer = {"", RestoreCommand.TIME_HELP})
 public final class DiffCommand implements Callable<Integer> {
     @Mixin
     private DirectoryOption where = new DirectoryOption();
 
-    @Parameters(paramLabel = "MOMENT", index = "0", description = "The first moment.")
+    @Parameters(paramLabel = "TIME", index = "0", description = "The first point in time.")
     private String from = "";
 
-    @Parameters(paramLabel = "MOMENT", index = "1", arity = "0..1", description = "The second moment (default: now).")
+    @Parameters(
+            paramLabel = "TIME",
+            index = "1",
+            arity = "0..1",
+            description = "The second point in time (default: now).")
     private @Nullable String to;
 
     @Option(

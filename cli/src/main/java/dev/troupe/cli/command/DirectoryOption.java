@@ -12,7 +12,7 @@ public final class DirectoryOption {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "The folder of a local cluster's state (default: .troupe in the checkout, or /var/lib/troupe/local"
+                    "The directory of a local cluster's state (default: .troupe in the checkout, or /var/lib/troupe/local"
                             + " if Troupe was installed).")
     private @Nullable Path path;
 

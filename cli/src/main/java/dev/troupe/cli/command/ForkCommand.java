@@ -22,15 +22,15 @@ import picocli.CommandLine.Parameters;
         description =
                 "Starts a second cluster on this machine that begins with the state of a running local cluster, to"
                         + " try a change on. It has as many nodes, simulates containers, and cannot reach other networks.",
-        footer = {"", RestoreCommand.MOMENT})
+        footer = {"", RestoreCommand.TIME_HELP})
 public final class ForkCommand implements Callable<Integer> {
     @Mixin
     private DirectoryOption where = new DirectoryOption();
 
-    @Parameters(paramLabel = "NEW-DIR", description = "The folder for the new cluster's state.")
+    @Parameters(paramLabel = "NEW-DIR", description = "The directory for the new cluster's state.")
     private Path folder = Path.of("fork");
 
-    @Option(names = "--at", paramLabel = "MOMENT", description = "Begins with the state at this moment (default: now).")
+    @Option(names = "--at", paramLabel = "TIME", description = "Begins with the state at this time (default: now).")
     private @Nullable String at;
 
     @Override
@@ -42,7 +42,7 @@ public final class ForkCommand implements Callable<Integer> {
                         "no cluster in " + where.directory().root() + "; run troupe up first"));
         ClusterDirectory directory = ClusterDirectory.of(folder);
         if (Files.exists(directory.root())) {
-            throw new IllegalArgumentException(directory.root() + " exists; name a new folder");
+            throw new IllegalArgumentException(directory.root() + " exists; name a new directory");
         }
         LocalCluster.Spec like = LocalCluster.Spec.of(original);
         LocalCluster.Spec spec =

@@ -40,10 +40,10 @@ public final class HistoryCommand implements Callable<Integer> {
             description = "With a namespace: only objects of these kinds.")
     private List<String> kinds = List.of();
 
-    @Option(names = "--from", paramLabel = "MOMENT", description = "Omits earlier events.")
+    @Option(names = "--from", paramLabel = "TIME", description = "Omits earlier events.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "MOMENT", description = "Omits later events.")
+    @Option(names = "--to", paramLabel = "TIME", description = "Omits later events.")
     private @Nullable String to;
 
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json, one event a line.")
@@ -72,8 +72,8 @@ public final class HistoryCommand implements Callable<Integer> {
             }
         }
         String what = object.isEmpty() ? "namespace " + place : object + " (namespace " + place + ", if namespaced)";
-        System.err.println("troupe: there is no history of " + what
-                + (from == null && to == null ? "" : " between these moments"));
+        System.err.println(
+                "troupe: there is no history of " + what + (from == null && to == null ? "" : " between these times"));
         return 1;
     }
 }

@@ -12,14 +12,14 @@ import picocli.CommandLine.Option;
 /** {@code troupe history compact}. */
 @Command(
         name = "compact",
-        description = "Deletes the history before a moment; the state at that moment can still be shown.")
+        description = "Deletes the history before a point in time; the state at that time can still be shown.")
 public final class HistoryCompactCommand implements Callable<Integer> {
     @Mixin
     private DirectoryOption where = new DirectoryOption();
 
     @Option(
             names = "--before",
-            paramLabel = "MOMENT",
+            paramLabel = "TIME",
             description = "A revision, a time or how long ago (default: the time for which history is always kept).")
     private String before = "";
 

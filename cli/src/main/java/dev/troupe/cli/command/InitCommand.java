@@ -82,7 +82,7 @@ public final class InitCommand implements Callable<Integer> {
             names = "--apiserver-cert-extra-sans",
             split = ",",
             paramLabel = "NAME",
-            description = "Further names and addresses for the API's certificate.")
+            description = "Additional names and addresses for the API's certificate.")
     private List<String> certificateNames = new ArrayList<>();
 
     @Option(

@@ -72,7 +72,7 @@ public final class KubeCommand implements Callable<Integer> {
                 names = "--configmap",
                 paramLabel = "FILE",
                 split = ",",
-                description = "Further ConfigMaps for the pods, which are deleted with them.")
+                description = "Additional ConfigMaps for the pods, which are deleted with them.")
         private List<String> configMaps = List.of();
 
         @Option(

@@ -19,8 +19,11 @@ import picocli.CommandLine.Option;
 /** {@code troupe replay}. */
 @Command(
         name = "replay",
-        description = "Shows the cluster at a moment, or the events between two moments; or verifies the journal.",
-        footer = {"", "A MOMENT is a revision, a time (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d)."
+        description =
+                "Shows the cluster at a point in time, or the events between two points in time; or verifies the journal.",
+        footer = {
+            "",
+            "A TIME is a revision, a timestamp (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d)."
         })
 public final class ReplayCommand implements Callable<Integer> {
     /** The exit code of a verification that found differences. */
@@ -29,13 +32,13 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private DirectoryOption where = new DirectoryOption();
 
-    @Option(names = "--at", paramLabel = "MOMENT", description = "Prints every object as it was at this moment.")
+    @Option(names = "--at", paramLabel = "TIME", description = "Prints every object as it was at this time.")
     private @Nullable String at;
 
-    @Option(names = "--from", paramLabel = "MOMENT", description = "Prints the events from this moment on.")
+    @Option(names = "--from", paramLabel = "TIME", description = "Prints the events from this time on.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "MOMENT", description = "Prints the events until this moment.")
+    @Option(names = "--to", paramLabel = "TIME", description = "Prints the events until this time.")
     private @Nullable String to;
 
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "table, yaml or json.")

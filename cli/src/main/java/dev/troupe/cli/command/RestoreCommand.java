@@ -19,17 +19,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = "Restores a backup into the database of a stopped local cluster; creates the cluster if there is"
-                + " none. With --at and without a file, takes the cluster back to a moment in its own history. Start it"
+                + " none. With --at and without a file, takes the cluster back to a point in time in its own history. Start it"
                 + " with troupe up.",
         footer = {
             "",
             "A backup contains the objects and their history, but not the number of nodes or --isolated:"
                     + " repeat these options for a new cluster.",
-            RestoreCommand.MOMENT
+            RestoreCommand.TIME_HELP
         })
 public final class RestoreCommand implements Callable<Integer> {
-    static final String MOMENT =
-            "A MOMENT is a revision, a time (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d).";
+    static final String TIME_HELP =
+            "A TIME is a revision, a timestamp (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d).";
 
     @Mixin
     private DirectoryOption where = new DirectoryOption();
@@ -37,7 +37,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file that troupe backup wrote.")
     private @Nullable Path file;
 
-    @Option(names = "--at", paramLabel = "MOMENT", description = "Restores the cluster as it was at this moment.")
+    @Option(names = "--at", paramLabel = "TIME", description = "Restores the cluster as it was at this time.")
     private @Nullable String at;
 
     @Option(
@@ -71,7 +71,7 @@ public final class RestoreCommand implements Callable<Integer> {
         boolean made =
                 new LocalCluster(where.directory(), System.err::println).state().isEmpty();
         if (file == null && moment == null) {
-            throw new IllegalArgumentException("use troupe restore FILE, or troupe restore --at MOMENT");
+            throw new IllegalArgumentException("use troupe restore FILE, or troupe restore --at TIME");
         }
         if (file == null && made) {
             throw new IllegalArgumentException("there is no cluster in "

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code troupe restore-run CONF FILE}: restores into the database of a stopped node's configuration.
- * {@code restore-run CONF --at MOMENT --copy FILE} takes this database back to a moment, and writes a backup before.
+ * {@code restore-run CONF --at TIME --copy FILE} takes this database back to a point in time, and writes a backup before.
  */
 @Command(name = "restore-run", hidden = true, description = "Restores a backup into a node's database.")
 public final class RestoreRunCommand implements Callable<Integer> {
@@ -38,7 +38,7 @@ public final class RestoreRunCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Replaces the database's content.")
     private boolean force;
 
-    @Option(names = "--at", description = "Restores the state at this moment.")
+    @Option(names = "--at", description = "Restores the state at this time.")
     private @Nullable String at;
 
     @Option(names = "--copy", description = "Restores the database's own journal, and first writes a backup of it.")

@@ -27,7 +27,7 @@ public final class StandInCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(StandInCommand.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
-    @Parameters(index = "0", paramLabel = "FOLDER", description = "The node's folder below /run.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "The node's directory below /run.")
     private Path run = Path.of(".");
 
     @Parameters(index = "1", paramLabel = "PID", description = "The node's JVM.")

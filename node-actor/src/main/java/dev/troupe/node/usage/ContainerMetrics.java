@@ -32,10 +32,10 @@ final class ContainerMetrics {
     }
 
     static {
-        counter("container_cpu_usage_seconds_total", "Processor time.", Sample::cpuSeconds);
+        counter("container_cpu_usage_seconds_total", "CPU time.", Sample::cpuSeconds);
         counter(
                 "container_cpu_cfs_periods_total",
-                "Periods in which the limit of processor time applied.",
+                "Periods in which the CPU limit applied.",
                 each -> each.details().periods());
         counter(
                 "container_cpu_cfs_throttled_periods_total",

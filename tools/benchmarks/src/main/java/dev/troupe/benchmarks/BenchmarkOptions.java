@@ -11,7 +11,8 @@ final class BenchmarkOptions {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "The folder of a running cluster (default: a new isolated one, which is removed afterwards).")
+            description =
+                    "The directory of a running cluster (default: a new isolated one, which is removed afterwards).")
     private @Nullable Path directory;
 
     @Option(names = "-n", paramLabel = "N", description = "The number of operations (default: by benchmark).")

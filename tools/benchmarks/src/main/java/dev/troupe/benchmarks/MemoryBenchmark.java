@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "memory",
-        description = "Idle processor time, and resident memory of JVM and database before and after the loads.")
+        description = "Idle CPU time, and resident memory of JVM and database before and after the loads.")
 final class MemoryBenchmark implements Callable<Integer> {
     private static final double KIB_PER_MIB = 1024;
     private static final double MILLIS_PER_SECOND = 1000;

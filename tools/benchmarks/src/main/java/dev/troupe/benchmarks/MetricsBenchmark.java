@@ -16,8 +16,7 @@ import picocli.CommandLine.Mixin;
 /** What metrics cost: when something is written, and when Prometheus reads them. */
 @Command(
         name = "metrics",
-        description =
-                "The share of metrics in the processor time of writes, and the time that reading all metrics takes.")
+        description = "The share of metrics in the CPU time of writes, and the time that reading all metrics takes.")
 final class MetricsBenchmark implements Callable<Integer> {
     private static final int WARM_UP = 5000;
     private static final int READS = 40;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "replay",
         description =
                 "Events a second of a history and of a verification, objects a second of a state, and how long the web page waits"
-                        + " for another moment.")
+                        + " for another point in time.")
 final class ReplayBenchmark implements Callable<Integer> {
     private static final int CHANGES_AN_OBJECT = 4;
     private static final double NANOS_PER_SECOND = 1e9;
