@@ -68,6 +68,12 @@
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The tests drive the entity that ships. -->
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>resource-actor</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed${scala.suffix}</artifactId>
@@ -81,7 +87,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc${scala.suffix}</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

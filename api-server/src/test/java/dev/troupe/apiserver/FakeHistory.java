@@ -10,7 +10,9 @@ import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
 import dev.troupe.protocol.history.VerificationResult;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -24,6 +26,9 @@ import java.util.function.Consumer;
 
 /** A history that the test defines. */
 public final class FakeHistory implements ClusterHistory {
+    public static final ObjectEvent NO_EVENT =
+            new ObjectEvent(List.of(), null, new UserInfo("", List.of()), "", Instant.EPOCH);
+
     public final List<StoredObject> objects = new ArrayList<>();
     /** The objects at some revisions; at the others there are {@link #objects}. */
     public final Map<Long, List<StoredObject>> states = new ConcurrentHashMap<>();

@@ -12,12 +12,12 @@ import dev.troupe.persistence.feed.JournalFeed;
 import dev.troupe.persistence.feed.RevisionListener;
 import dev.troupe.persistence.history.CompactionTimer;
 import dev.troupe.persistence.history.JournalHistory;
+import dev.troupe.persistence.history.ObjectStories;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.SecretSweeper;
 import dev.troupe.persistence.history.SequenceRepair;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.Continuity;
-import dev.troupe.persistence.journal.DirectJournal;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.JournalWriter;
 import dev.troupe.persistence.journal.LatestEntries;
@@ -26,6 +26,7 @@ import dev.troupe.persistence.journal.Recovery;
 import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.persistence.membership.MemberDirectory;
+import dev.troupe.persistence.plugin.JournalHints;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.journal.EntityJournal;
@@ -97,8 +98,9 @@ public final class Persistence implements Extension {
                 feed::catchUp,
                 () -> heads.connected() || database.outage().lasts(),
                 new NameReader(reader, lastRows, readers));
-        this.journal = new DirectJournal(recovery, writer);
-        this.history = new JournalHistory(database, reader, cipher, feed, settings.history(), writer::waiting);
+        this.journal = new JournalHints(recovery, writer);
+        this.history = new JournalHistory(
+                new ObjectStories(system, cipher), database, reader, cipher, feed, settings.history(), writer::waiting);
         this.secrets = history.sweeper();
         this.compaction = new CompactionTimer(history, settings.history().compactEvery());
         database.starting(false);

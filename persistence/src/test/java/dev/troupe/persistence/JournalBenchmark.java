@@ -2,15 +2,13 @@ package dev.troupe.persistence;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
 import dev.troupe.persistence.support.Processes;
 import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,9 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /**
  * Creates objects, one per entity, on the embedded database with fsync on, and prints one line per round: {@code java …
@@ -29,7 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 public final class JournalBenchmark {
     private static final int ROUNDS = 5;
     private static final int IDLE_SECONDS = 10;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String DATA = "x".repeat(512);
 
     private JournalBenchmark() {}
@@ -38,13 +32,12 @@ public final class JournalBenchmark {
         int creates = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20_000;
         int callers = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 64;
         DatabaseAddress database = TestDatabase.create();
-        ActorTestKit kit = ActorTestKit.create("bench", TestSystem.local(database));
-        Persistence.get(kit.system());
+        TestNode node = new TestNode(TestSystem.local(database));
         for (int round = 1; round <= ROUNDS; round++) {
-            measure(kit, round, creates, callers);
+            measure(node, round, creates, callers);
         }
-        kit.shutdownTestKit();
-        kit = ActorTestKit.create("bench", TestSystem.local(database));
+        node.close();
+        ActorTestKit kit = ActorTestKit.create("bench", TestSystem.local(database));
         long began = System.nanoTime();
         long restartCpu = Processes.cpuMillis(ProcessHandle.current());
         Persistence.get(kit.system());
@@ -66,12 +59,12 @@ public final class JournalBenchmark {
         kit.shutdownTestKit();
     }
 
-    private static void measure(ActorTestKit kit, int round, int creates, int callers) throws Exception {
+    private static void measure(TestNode node, int round, int creates, int callers) throws Exception {
         ProcessHandle server = ProcessHandle.of(TestDatabase.server().pid()).orElseThrow();
         long cpu = Processes.cpuMillis(ProcessHandle.current());
         long serverCpu = Processes.cpuMillis(server);
         long began = System.nanoTime();
-        long[] nanos = round(kit, round, creates, callers);
+        long[] nanos = round(node, round, creates, callers);
         double seconds = (System.nanoTime() - began) / 1e9;
         Arrays.sort(nanos);
         long serverUsed = Processes.cpuMillis(server) - serverCpu;
@@ -88,8 +81,7 @@ public final class JournalBenchmark {
                 Processes.proportionalKib(server) / 1024);
     }
 
-    private static long[] round(ActorTestKit kit, int round, int creates, int callers) throws Exception {
-        ActorSystem<?> system = kit.system();
+    private static long[] round(TestNode node, int round, int creates, int callers) throws Exception {
         long[] nanos = new long[creates];
         AtomicInteger next = new AtomicInteger();
         List<Future<?>> running = new ArrayList<>();
@@ -99,14 +91,7 @@ public final class JournalBenchmark {
                     for (int i = next.getAndIncrement(); i < creates; i = next.getAndIncrement()) {
                         ResourceKey key = new ResourceKey("configmaps", "default", "cm-" + round + "-" + i);
                         long began = System.nanoTime();
-                        ActorRef<ObjectEntity.Command> entity = kit.spawn(ObjectEntity.create(key));
-                        AskPattern.<ObjectEntity.Command, ObjectEntity.State>ask(
-                                        entity,
-                                        replyTo -> new ObjectEntity.Put(Map.of(), DATA, replyTo),
-                                        TIMEOUT,
-                                        system.scheduler())
-                                .toCompletableFuture()
-                                .join();
+                        node.put(key, DATA);
                         nanos[i] = System.nanoTime() - began;
                     }
                 }));

@@ -4,6 +4,8 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.resource.plan.Allocator;
 import dev.troupe.resource.plan.ObjectEngine;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -24,9 +26,13 @@ record ActiveKind(
         @Nullable Controller controller,
         Supplier<Controller.Context> controllerContext) {
 
-    /** The key of the entity with this id. */
-    ResourceKey keyOf(String entityId) {
-        return ResourceKey.parse(entityId);
+    /** Whether a message is a create that ends at once with a write or a refusal, and affects nothing but the journal. */
+    boolean isPlainCreate(ObjectCommand message) {
+        return message instanceof ObjectCommand.Write write
+                && write.request() instanceof WriteRequest.Create create
+                && !create.options().dryRun()
+                && !engine.isSlow()
+                && engine.allocator() == Allocator.NONE;
     }
 
     /** Whether most objects are never changed or read by name, so that their entities need not wait for more. */

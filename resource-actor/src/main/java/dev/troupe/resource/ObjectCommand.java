@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.WireMessage;
-import dev.troupe.protocol.journal.EntityJournal;
-import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
@@ -40,40 +38,30 @@ sealed interface ObjectCommand {
         }
     }
 
-    /** What the entity sends to itself when something has ended for which it waits. */
-    sealed interface Own extends ObjectCommand {}
-
-    /** The journal has returned the last entry, or cannot yet. */
-    record Loaded(
-            EntityJournal.@Nullable LastEntry last,
-            @Nullable Throwable failure) implements Own {}
-
-    /** Time to ask the journal again. */
-    enum Load implements Own {
-        INSTANCE
-    }
+    /** What a busy entity sends to itself when the work ends for which it waits. */
+    sealed interface Continuation extends ObjectCommand {}
 
     /** The values for a write were allocated, or refused. */
-    record Claimed(
+    record Allocated(
             Write write,
-            Map<String, String> granted,
-            @Nullable Throwable failure) implements Own {}
+            @Nullable Map<String, String> granted,
+            @Nullable Throwable failure) implements Continuation {}
 
     /** The values that a committed write has given up are free. */
-    record Released(ActorRef<Reply> client, WriteResponse written) implements Own {}
+    record Released(ActorRef<Reply> client, WriteResponse written) implements Continuation {}
 
     /** A decision that takes long has been made on another thread. */
     record Decided(
             Write write,
             @Nullable Decision decision,
-            @Nullable Throwable failure) implements Own {}
+            @Nullable Throwable failure) implements Continuation {}
 
-    /** A write is in the journal, or has failed. */
-    record Committed(
-            Write write,
-            JournalEntry entry,
-            WriteResponse answer,
-            @Nullable Throwable failure) implements Own {}
+    /**
+     * The entity has recovered after a failed write.
+     *
+     * @param write to be decided again; null if its client has an answer
+     */
+    record Restarted(@Nullable Write write) implements Continuation {}
 
     /** Starts the entity, and with it its controller. */
     enum Wake implements ObjectCommand, WireMessage {
@@ -99,7 +87,7 @@ sealed interface ObjectCommand {
 
     record Answered(WriteResponse written) implements Reply {}
 
-    /** The entity's node has no valid lease. The entity has done nothing, and may move to another node soon. */
+    /** The entity has done nothing, and the sender should ask again: its node has no valid lease, or it is about to stop. */
     record Unsure() implements Reply {}
 
     /** @param status the JSON of Kubernetes' Status object, with a further field for warnings */

@@ -5,370 +5,332 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.object.RequestOrigin;
+import dev.troupe.protocol.journal.ObjectState;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
-import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ObjectCommand.Reply;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.resource.plan.Decision;
 import dev.troupe.resource.plan.ObjectEngine;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.ExtensibleBehavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Signal;
-import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
+import org.apache.pekko.persistence.typed.JournalPersistFailed;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.RecoveryFailed;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandlerWithReply;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehaviorWithEnforcedReplies;
+import org.apache.pekko.persistence.typed.javadsl.ReplyEffect;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entity of one API object: receives requests, decides with the engine of its kind, writes to the journal, and only
- * then replies. For an active kind it has a controller as its child.
+ * The entity of one API object, of any kind: receives requests, decides with the engine of its kind, persists, and only
+ * then replies. For an active kind it has a controller as its child (ADR 27).
  *
- * <p>It is not an {@code EventSourcedBehavior}: its state is its last entry, which is in memory, so a start needs no
- * replay (ADR 27).
+ * <p>Pekko holds all messages back during a recovery and a commit. Two conditions are this class's own:
+ *
+ * <ul>
+ *   <li><b>Busy</b>: a write waits for a slow decision, for allocated values, or for their release. Reads are answered.
+ *       Other writes and the message to stop are stashed, so that the decision stays valid and its client gets an answer.
+ *   <li><b>Assumed</b>: the first message is a create, and the recovery has not asked the database, because that would
+ *       take as long as the write. Only the commit proves that the name was free. So the entity does nothing else: if the
+ *       create ends without a commit, it passivates, and answers {@link ObjectCommand.Unsure} until it stops.
+ * </ul>
+ *
+ * <p>After a failed write the entity restarts and recovers, because the write may be stored, or another node may have
+ * written. Its controller and its stash survive that.
  */
-final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
-    private static final BackOff JOURNAL_RETRY = new BackOff(Duration.ofMillis(200), Duration.ofSeconds(5));
-    private static final int DATABASE_RETRY_SECONDS = 1;
+final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectCommand, JournalEntry, ObjectState> {
+    private static final int STASH_CAPACITY = 4096;
 
-    /** Further messages are dropped. Clients send them again, and give up at their deadlines. */
-    private static final int MOST_WAITING = 4096;
-
-    /** For what the entity waits. */
-    private enum Phase {
-        /** The first message. */
-        START,
-        NOTHING,
-        /** The decision or the allocated values of a write. Other writes wait, so that it stays valid. */
-        DECISION,
-        /** The last entry, or the commit of the next one. All messages wait. */
-        JOURNAL,
-        STOPPED
-    }
+    /** Short, because reads wait too. {@link EntityFailures} logs the causes. */
+    private static final BackoffSupervisorStrategy RESTART = SupervisorStrategy.restartWithBackoff(
+                    Duration.ofMillis(10), Duration.ofMillis(200), 0.2)
+            .withStopChildren(false)
+            .withStashCapacity(STASH_CAPACITY)
+            .withLoggingEnabled(false);
 
     private final ActorContext<ObjectCommand> context;
     private final EntityContext<ObjectCommand> entity;
     private final EntityHost host;
     private final EntityController controller;
     private ActiveKind kind;
-    private Phase phase = Phase.START;
-    private @Nullable StoredObject object;
-    private long entries;
-    private int failures;
-
-    /** Whether the object is being created without a look for earlier entries, as its name is probably new. */
+    private boolean busy;
     private boolean assumed;
 
-    /** Most entities never need it. */
-    private @Nullable Deque<ObjectCommand> waiting;
+    /** The write whose entry is with the journal. */
+    private ObjectCommand.@Nullable Write committing;
+
+    private ObjectCommand.@Nullable Restarted afterRecovery;
 
     static Behavior<ObjectCommand> create(EntityContext<ObjectCommand> entity, EntityHost host) {
         ActiveKind kind =
                 host.kinds().apply(ResourceKey.parse(entity.getEntityId()).resource());
-        return kind == null
-                ? UnknownObject.create(entity)
-                : Behaviors.setup(context -> new ObjectEntity(context, entity, kind, host));
+        if (kind == null) {
+            return UnknownObject.create(entity);
+        }
+        // The first message decides how the entity recovers.
+        return Behaviors.withStash(
+                1,
+                first -> Behaviors.receive((context, message) -> {
+                    boolean assumed =
+                            kind.isPlainCreate(message) && host.journal().assumeNew(entity.getEntityId());
+                    return first.stash(message).unstashAll(new ObjectEntity(context, entity, kind, host, assumed));
+                }));
     }
 
     private ObjectEntity(
             ActorContext<ObjectCommand> context,
             EntityContext<ObjectCommand> entity,
             ActiveKind kind,
-            EntityHost host) {
+            EntityHost host,
+            boolean assumed) {
+        super(PersistenceId.ofUniqueId(entity.getEntityId()), RESTART);
         this.context = context;
         this.entity = entity;
         this.kind = kind;
         this.host = host;
+        this.assumed = assumed;
         this.controller = new EntityController(context, entity);
     }
 
     @Override
-    public Behavior<ObjectCommand> receive(TypedActorContext<ObjectCommand> same, ObjectCommand message) {
-        if (phase == Phase.START) {
-            start(message);
-        }
-        if (mustWait(message)) {
-            keep(message);
-        } else {
-            handle(message);
-            if (assumed && phase == Phase.NOTHING) {
-                load(); // the write was refused, so still nobody has looked
-            }
-            handleWaiting();
-        }
-        return phase == Phase.STOPPED ? Behaviors.stopped() : Behaviors.same();
+    public ObjectState emptyState() {
+        return ObjectState.ABSENT;
     }
 
     @Override
-    public Behavior<ObjectCommand> receiveSignal(TypedActorContext<ObjectCommand> same, Signal signal) {
-        if (signal instanceof PostStop) {
-            host.readable().withdraw(object);
-        }
-        return Behaviors.same();
+    public EventHandler<ObjectState, JournalEntry> eventHandler() {
+        return (state, entry) -> entry.state();
     }
 
-    /** A query before each create would take as long as the write, which fails anyway if there was an entry. */
-    private void start(ObjectCommand first) {
-        if (first instanceof ObjectCommand.Write write
-                && write.request() instanceof WriteRequest.Create create
-                && !create.options().dryRun()
-                && !kind.engine().isSlow() // others could read meanwhile
-                && host.journal().isProbablyNew(entity.getEntityId())) {
-            assumed = true;
-            phase = Phase.NOTHING;
-        } else {
-            load();
-        }
-    }
-
-    private boolean mustWait(ObjectCommand message) {
-        return switch (phase) {
-            case NOTHING -> false;
-            // A stop waits too, otherwise the client whose write is being decided would never receive an answer.
-            case DECISION -> message instanceof ObjectCommand.Write || message instanceof ObjectCommand.Stop;
-            case START, JOURNAL, STOPPED -> !(message instanceof ObjectCommand.Own);
+    /** Not with the builder, which creates a dozen objects for each of very many entities. */
+    @Override
+    public CommandHandlerWithReply<ObjectCommand, JournalEntry, ObjectState> commandHandler() {
+        return (state, command) -> switch (command) {
+            case ObjectCommand.Read read -> Effect().reply(read.replyTo(), read(state.object()));
+            case ObjectCommand.Write write -> busy ? Effect().stash() : write(state.object(), write, Map.of());
+            case ObjectCommand.Wake.INSTANCE -> Effect().noReply();
+            case ObjectCommand.Stop.INSTANCE ->
+                busy
+                        ? Effect().stash()
+                        : Effect()
+                                .none()
+                                .thenRun(controller::wakeElsewhere)
+                                .thenStop()
+                                .thenNoReply();
+            case ObjectCommand.Continuation continuation -> {
+                busy = false;
+                yield resume(state.object(), continuation).thenUnstashAll();
+            }
         };
     }
 
-    private void keep(ObjectCommand message) {
-        Deque<ObjectCommand> kept = waiting == null ? new ArrayDeque<>() : waiting;
-        if (kept.size() < MOST_WAITING) {
-            kept.add(message);
-        }
-        waiting = kept;
-    }
-
-    private void handleWaiting() {
-        if (waiting == null) {
-            return;
-        }
-        Iterator<ObjectCommand> kept = waiting.iterator();
-        while (kept.hasNext() && phase != Phase.JOURNAL) {
-            ObjectCommand next = kept.next();
-            if (!mustWait(next)) {
-                kept.remove();
-                handle(next);
-            }
-        }
-    }
-
-    private void handle(ObjectCommand message) {
-        switch (message) {
-            case ObjectCommand.Read read -> read.replyTo().tell(read());
-            case ObjectCommand.Write write -> write(write, Map.of());
-            case ObjectCommand.Wake.INSTANCE -> {}
-            case ObjectCommand.Stop.INSTANCE -> {
-                controller.wakeElsewhere();
-                phase = Phase.STOPPED;
-            }
-            case ObjectCommand.Load.INSTANCE -> load();
-            case ObjectCommand.Loaded loaded -> loaded(loaded);
-            case ObjectCommand.Claimed claimed -> claimed(claimed);
-            case ObjectCommand.Released released -> {
-                phase = Phase.NOTHING;
-                released.client().tell(new ObjectCommand.Answered(released.written()));
-            }
-            case ObjectCommand.Decided decided -> decided(decided);
-            case ObjectCommand.Committed committed -> committed(committed);
-        }
-    }
-
-    /** Reads where this entity continues: usually at once, from memory. */
-    private void load() {
-        phase = Phase.JOURNAL;
-        assumed = false;
-        CompletableFuture<EntityJournal.LastEntry> last =
-                host.journal().last(entity.getEntityId()).toCompletableFuture();
-        if (last.state() == Future.State.SUCCESS) {
-            continueAfter(last.resultNow());
-        } else {
-            context.pipeToSelf(last, ObjectCommand.Loaded::new);
-        }
-    }
-
-    private void loaded(ObjectCommand.Loaded loaded) {
-        if (loaded.last() == null) {
-            failures++;
-            context.scheduleOnce(JOURNAL_RETRY.after(failures), context.getSelf(), ObjectCommand.Load.INSTANCE);
-        } else {
-            continueAfter(loaded.last());
-        }
-    }
-
-    private void continueAfter(EntityJournal.LastEntry last) {
-        phase = Phase.NOTHING;
-        failures = 0;
-        entries = last.number();
-        object = last.object();
-        host.readable().publish(object);
-        controller.follow(kind, object);
-    }
-
-    private Reply read() {
-        if (!host.lease().valid()) {
-            return new ObjectCommand.Unsure();
+    private Reply read(@Nullable StoredObject object) {
+        if (assumed || !host.lease().valid()) {
+            return unsure();
         }
         if (object == null) {
             passivate();
-            return ObjectCommand.Refused.of(ApiException.notFound(kind.keyOf(entity.getEntityId())));
+            return ObjectCommand.Refused.of(ApiException.notFound(ResourceKey.parse(entity.getEntityId())));
         }
         return new ObjectCommand.Found(object);
     }
 
-    private void write(ObjectCommand.Write write, Map<String, String> granted) {
-        if (!host.lease().valid()) {
-            // The journal would refuse a stale write, but not a late decision.
-            write.replyTo().tell(new ObjectCommand.Unsure());
-            return;
+    private ReplyEffect<JournalEntry, ObjectState> write(
+            @Nullable StoredObject object, ObjectCommand.Write write, Map<String, String> granted) {
+        // The journal would refuse a stale write, but not a late decision.
+        if (!host.lease().valid() || (assumed && !kind.isPlainCreate(write))) {
+            return Effect().reply(write.replyTo(), unsure());
         }
         WriteResponse done = host.executed().answer(write, object);
         if (done != null) {
-            write.replyTo().tell(new ObjectCommand.Answered(done));
-            return;
+            if (assumed) {
+                passivate();
+            }
+            return Effect().reply(write.replyTo(), new ObjectCommand.Answered(done));
         }
         followDefinition();
         ObjectEngine engine = kind.engine();
-        StoredObject before = object;
         Supplier<Decision> decision = () -> engine.decide(
-                before, write.request(), granted, write.id(), host.clock().instant());
+                object, write.request(), granted, write.id(), host.clock().instant());
         if (engine.isSlow()) {
-            phase = Phase.DECISION;
-            Executor others = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
-            context.pipeToSelf(
-                    CompletableFuture.supplyAsync(decision, others),
+            Executor blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+            await(
+                    CompletableFuture.supplyAsync(decision, blocking),
                     (made, failure) -> new ObjectCommand.Decided(write, made, failure));
-            return;
+            return Effect().noReply();
         }
         try {
-            execute(write, decision.get());
+            return execute(object, write, decision.get());
         } catch (RuntimeException refusal) {
-            refuse(write, refusal);
+            return refuse(object, write, refusal);
         }
     }
 
-    private void decided(ObjectCommand.Decided decided) {
-        phase = Phase.NOTHING;
-        ObjectCommand.Write write = decided.write();
-        if (!host.lease().valid()) {
-            write.replyTo().tell(new ObjectCommand.Unsure());
-        } else if (decided.decision() == null) {
-            refuse(write, Failures.cause(Objects.requireNonNull(decided.failure())));
-        } else {
-            execute(write, decided.decision());
-        }
+    private ReplyEffect<JournalEntry, ObjectState> resume(
+            @Nullable StoredObject object, ObjectCommand.Continuation continuation) {
+        return switch (continuation) {
+            case ObjectCommand.Decided late
+            when !host.lease().valid() -> Effect().reply(late.write().replyTo(), unsure());
+            case ObjectCommand.Decided(var write, var decision, var failure) ->
+                decision == null
+                        ? refuse(object, write, Failures.cause(Objects.requireNonNull(failure)))
+                        : execute(object, write, decision);
+            case ObjectCommand.Allocated(var write, var granted, var failure) ->
+                granted == null
+                        ? refuse(object, write, Allocations.refusal(Objects.requireNonNull(failure)))
+                        : write(object, write, granted);
+            case ObjectCommand.Released(var client, var written) ->
+                Effect().reply(client, new ObjectCommand.Answered(written));
+            case ObjectCommand.Restarted(var write) ->
+                write == null ? Effect().noReply() : write(object, write, Map.of());
+        };
     }
 
-    private void refuse(ObjectCommand.Write write, Throwable failure) {
-        if (failure instanceof ApiException refusal) {
-            if (object == null) {
-                passivate();
+    private ReplyEffect<JournalEntry, ObjectState> execute(
+            @Nullable StoredObject object, ObjectCommand.Write write, Decision decision) {
+        return switch (decision) {
+            case Decision.Allocate open -> {
+                await(
+                        Allocations.allocate(kind.engine().allocator(), write.request(), open),
+                        (granted, failure) -> new ObjectCommand.Allocated(write, granted, failure));
+                yield Effect().noReply();
             }
-            write.replyTo().tell(ObjectCommand.Refused.of(refusal));
-            return;
-        }
-        context.getLog()
-                .atError()
-                .addKeyValue("requestId", RequestOrigin.idOf(write.request().options()))
-                .setCause(failure)
-                .log("unexpected error in a write to {}", write.request().key());
-        write.replyTo().tell(ObjectCommand.Refused.of(ApiException.internal(failure.toString())));
+            case Decision.Answer(var answer) -> Effect().reply(write.replyTo(), new ObjectCommand.Answered(answer));
+            case Decision.Persist(var entry, var answer) ->
+                write.request().options().dryRun()
+                        ? Effect()
+                                .reply(
+                                        write.replyTo(),
+                                        new ObjectCommand.Answered(
+                                                object == null ? answer : answer.at(object.revision())))
+                        : persist(object, write, entry, answer);
+        };
     }
 
-    private void execute(ObjectCommand.Write write, Decision decision) {
-        switch (decision) {
-            case Decision.Allocate claims -> claim(write, claims);
-            case Decision.Answer(var answer) -> write.replyTo().tell(new ObjectCommand.Answered(answer));
-            case Decision.Persist(var entry, var answer) -> {
-                if (write.request().options().dryRun()) {
-                    write.replyTo()
-                            .tell(new ObjectCommand.Answered(object == null ? answer : answer.at(object.revision())));
-                } else {
-                    phase = Phase.JOURNAL;
-                    host.readable().withdraw(object);
-                    context.pipeToSelf(
-                            host.journal().append(entry, entries + 1),
-                            (done, failure) -> new ObjectCommand.Committed(write, entry, answer, failure));
-                }
-            }
+    private ReplyEffect<JournalEntry, ObjectState> persist(
+            @Nullable StoredObject object, ObjectCommand.Write write, JournalEntry entry, WriteResponse answer) {
+        RuntimeException outage = host.journal().outage();
+        if (outage != null) { // a restart for each of many writes would keep reads waiting
+            return refuse(object, write, EntityFailures.notWritten(entry.key(), outage));
         }
+        List<AllocationRequest> unused =
+                kind.engine().released(object, entry.state().object());
+        committing = write;
+        host.readable().withdraw(object);
+        EffectBuilder<JournalEntry, ObjectState> persisted = Effect().persist(entry);
+        if (unused.isEmpty()) {
+            return persisted.thenReply(
+                    write.replyTo(), _ -> new ObjectCommand.Answered(committed(write, entry, answer)));
+        }
+        // The reply waits, because the client may give these values to another object at once.
+        return persisted
+                .thenRun(() -> {
+                    WriteResponse written = committed(write, entry, answer);
+                    await(
+                            kind.engine().allocator().release(entry.key(), unused),
+                            (_, _) -> new ObjectCommand.Released(write.replyTo(), written));
+                })
+                .thenNoReply();
     }
 
-    private void committed(ObjectCommand.Committed committed) {
-        ActorRef<Reply> client = committed.write().replyTo();
-        JournalEntry entry = committed.entry();
-        Throwable failure = committed.failure();
-        if (assumed && failure != null && Failures.cause(failure) instanceof EntityJournal.Outdated) {
-            keep(committed.write());
-            load();
-            return;
-        }
-        if (failure != null) {
-            client.tell(ObjectCommand.Refused.of(ApiException.unavailable(
-                    "the change was not written: the journal is not available", DATABASE_RETRY_SECONDS)));
-            load(); // another node may have written
-            return;
-        }
-        phase = Phase.NOTHING;
+    private WriteResponse committed(ObjectCommand.Write write, JournalEntry entry, WriteResponse answer) {
+        committing = null;
         assumed = false;
-        entries++;
-        StoredObject before = object;
-        object = entry.exists() ? entry.object() : null;
-        host.readable().publish(object);
-        controller.follow(kind, object);
-        if (object == null || kind.isWrittenOnce()) {
+        publish(entry.state());
+        if (!entry.exists() || kind.isWrittenOnce()) {
             passivate();
         }
-        WriteResponse written = committed.answer().at(entry.revision());
-        host.executed().add(committed.write().id(), written, host.clock().instant());
-        List<AllocationRequest> unused = kind.engine().released(before, object);
-        if (unused.isEmpty()) {
-            client.tell(new ObjectCommand.Answered(written));
-        } else { // the client may give them to another object at once
-            phase = Phase.DECISION;
-            context.pipeToSelf(
-                    kind.engine().allocator().release(entry.object().key(), unused),
-                    (_, _) -> new ObjectCommand.Released(client, written));
-        }
+        WriteResponse written = answer.at(entry.revision());
+        host.executed().add(write.id(), written, host.clock().instant());
+        return written;
     }
 
-    /** Allocates the values that the write needs. */
-    private void claim(ObjectCommand.Write write, Decision.Allocate claims) {
-        if (assumed) { // an existing object could lose its values
-            keep(write);
-            load();
-            return;
-        }
-        phase = Phase.DECISION;
-        context.pipeToSelf(
-                Allocations.allocate(kind.engine().allocator(), write.request(), claims),
-                (granted, failure) -> new ObjectCommand.Claimed(write, granted == null ? Map.of() : granted, failure));
+    private void publish(ObjectState state) {
+        host.readable().publish(state.object());
+        controller.follow(kind, state.object());
     }
 
-    private void claimed(ObjectCommand.Claimed claimed) {
-        phase = Phase.NOTHING;
-        Throwable failure = claimed.failure();
-        if (failure == null) {
-            write(claimed.write(), claimed.granted());
-        } else {
-            claimed.write().replyTo().tell(ObjectCommand.Refused.of(Allocations.refusal(failure)));
+    private ReplyEffect<JournalEntry, ObjectState> refuse(
+            @Nullable StoredObject object, ObjectCommand.Write write, Throwable failure) {
+        if (object == null) {
+            passivate();
+        }
+        return Effect()
+                .reply(write.replyTo(), ObjectCommand.Refused.of(EntityFailures.refusal(write.request(), failure)));
+    }
+
+    private Reply unsure() {
+        if (assumed) {
+            passivate();
+        }
+        return new ObjectCommand.Unsure();
+    }
+
+    /** Stays busy until the work ends. */
+    private <T> void await(
+            CompletionStage<T> work, BiFunction<@Nullable T, @Nullable Throwable, ObjectCommand> continuation) {
+        busy = true;
+        context.pipeToSelf(work, continuation::apply);
+    }
+
+    @Override
+    public SignalHandler<ObjectState> signalHandler() {
+        return newSignalHandlerBuilder()
+                .onSignal(Signal.class, (state, signal) -> {
+                    switch (signal) {
+                        case RecoveryCompleted _ -> recovered(state);
+                        case RecoveryFailed failed ->
+                            EntityFailures.notRecovered(entity.getEntityId(), failed.getFailure());
+                        case JournalPersistFailed failed -> writeFailed(Failures.cause(failed.getFailure()));
+                        case PostStop _ -> host.readable().withdraw(state.object());
+                        default -> {}
+                    }
+                })
+                .build();
+    }
+
+    /** The restart follows. It skips the effects of the write, so a message must end the wait of those in the stash. */
+    private void writeFailed(Throwable cause) {
+        ObjectCommand.Write write = Objects.requireNonNull(committing);
+        boolean again = assumed && cause instanceof EntityJournal.Outdated;
+        if (!again) {
+            write.replyTo()
+                    .tell(ObjectCommand.Refused.of(
+                            EntityFailures.notWritten(write.request().key(), cause)));
+        }
+        committing = null;
+        assumed = false;
+        busy = true;
+        afterRecovery = new ObjectCommand.Restarted(again ? write : null);
+    }
+
+    private void recovered(ObjectState state) {
+        publish(state);
+        if (afterRecovery != null) { // not sent earlier, because a full stash would drop it
+            context.getSelf().tell(afterRecovery);
+            afterRecovery = null;
         }
     }
 
@@ -382,5 +344,15 @@ final class ObjectEntity extends ExtensibleBehavior<ObjectCommand> {
 
     private void passivate() {
         entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+    }
+
+    @Override
+    public String journalPluginId() {
+        return EntityJournal.JOURNAL_PLUGIN;
+    }
+
+    @Override
+    public String snapshotPluginId() {
+        return EntityJournal.SNAPSHOT_PLUGIN;
     }
 }

@@ -79,6 +79,7 @@ public final class ObjectSharding implements ObjectClient {
         for (Region region : Region.values()) {
             objects.regions.put(region, objects.init(region));
         }
+        EntityFailures.logDroppedMessages(system);
         ShardDeparture.onShutdown(system, CONTROL_ROLE);
         return objects;
     }

@@ -18,7 +18,7 @@ final class UnknownObject {
                     return Behaviors.stopped();
                 }
                 case ObjectCommand.Wake.INSTANCE -> {}
-                case ObjectCommand.Own _ -> {}
+                case ObjectCommand.Continuation _ -> {}
             }
             entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
             return Behaviors.same();

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.FakeHistory;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.Builders;
@@ -105,7 +105,7 @@ final class NarrowRolesTest {
         server.history.objects.addAll(List.of(map, secret));
         server.history.states.put(4L, List.of());
         for (StoredObject object : server.history.objects) {
-            server.history.entries.add(new JournalEntry(ChangeType.CREATED, ObjectEvent.unknown(), object));
+            server.history.entries.add(new JournalEntry(ChangeType.CREATED, FakeHistory.NO_EVENT, object));
         }
         assertThat(asBob("/troupe/replay").statusCode()).isEqualTo(403);
         allow("{\"nonResourceURLs\":[\"/troupe/*\"],\"verbs\":[\"get\"]}");

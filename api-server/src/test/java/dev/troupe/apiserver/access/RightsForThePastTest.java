@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.FakeHistory;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.object.StoredObject;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -66,7 +66,7 @@ final class RightsForThePastTest {
 
     /** Adds a change to the history, with the state after it. */
     private StoredObject record(StoredObject object) {
-        JournalEntry entry = new JournalEntry(ChangeType.UPDATED, ObjectEvent.unknown(), object);
+        JournalEntry entry = new JournalEntry(ChangeType.UPDATED, FakeHistory.NO_EVENT, object);
         entry.committedAt(object.revision());
         server.history.entries.add(entry);
         server.history.states.put(

@@ -81,10 +81,11 @@ class ITDataOfFormat2 {
                     persistence.feed().find(ResourceKey.parse(path)).orElseThrow();
             assertThat(listed.tree().at("/data/life").asText()).as(path).isEqualTo(life);
             assertThat(persistence
-                            .journal()
-                            .last(path)
+                            .recovery()
+                            .lastRow(path)
                             .toCompletableFuture()
                             .join()
+                            .orElseThrow()
                             .object())
                     .isEqualTo(listed);
         });

@@ -43,6 +43,14 @@ final class JvmClients {
         }
     }
 
+    /** Starts a program in the network namespace of another process. Its output and log go to these files. */
+    static Process startBeside(long pid, Path out, Path log, String program, String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("nsenter", "--net", "--target", Long.toString(pid));
+        builder.command().addAll(command(program));
+        builder.command().addAll(List.of(arguments));
+        return builder.redirectOutput(out.toFile()).redirectError(log.toFile()).start();
+    }
+
     /**
      * The manifest of a Deployment that runs a program. Its label {@code app} and its service account have its name. No
      * image contains Java, so the pods mount the host's, with the libraries that it needs.

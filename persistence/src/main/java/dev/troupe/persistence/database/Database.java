@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -80,6 +81,11 @@ public final class Database implements AutoCloseable {
             outage.noticed(e);
             throw e;
         }
+    }
+
+    /** The pool, for libraries. */
+    public DataSource pool() {
+        return pool;
     }
 
     /** A connection outside the pool, for long-term use by the caller. */

@@ -61,9 +61,14 @@ public final class RowCipher {
         return new Stored(ENCRYPTED + keyId + ' ' + original.manifest(), stored);
     }
 
+    /** Whether a row with this manifest is encrypted. */
+    public static boolean isEncrypted(String manifest) {
+        return manifest.startsWith(ENCRYPTED);
+    }
+
     /** Returns the original form of a row. */
     public Stored decrypt(String persistenceId, long sequenceNumber, Stored row) throws SQLException {
-        if (!row.manifest().startsWith(ENCRYPTED) || !persistenceId.startsWith(SECRETS)) {
+        if (!isEncrypted(row.manifest()) || !persistenceId.startsWith(SECRETS)) {
             return row;
         }
         String keyId = manifestParts(row)[1];

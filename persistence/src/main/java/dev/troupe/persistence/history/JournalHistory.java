@@ -2,6 +2,7 @@ package dev.troupe.persistence.history;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.feed.JournalFeed;
@@ -48,6 +49,7 @@ public final class JournalHistory implements ClusterHistory {
     private static final String SIZE =
             "SELECT swept, compacted_at, pg_total_relation_size('event_journal') FROM troupe_history";
 
+    private final ObjectStories stories;
     private final Database database;
     private final JournalReader reader;
     private final RowCipher cipher;
@@ -61,12 +63,14 @@ public final class JournalHistory implements ClusterHistory {
      * @param waitingWrites the number of waiting writes on this node; compaction yields to them
      */
     public JournalHistory(
+            ObjectStories stories,
             Database database,
             JournalReader reader,
             RowCipher cipher,
             JournalFeed feed,
             HistorySettings settings,
             IntSupplier waitingWrites) {
+        this.stories = stories;
         this.database = database;
         this.reader = reader;
         this.cipher = cipher;
@@ -128,11 +132,16 @@ public final class JournalHistory implements ClusterHistory {
                     && span.after() < snapshot.extent().compacted()) {
                 index(snapshot).requireState(span.after());
             }
-            new Story(snapshot, span).read(row -> {
-                JournalEntry entry = EntryCodec.decode(row.payload(), row.manifest());
-                entry.committedAt(row.ordering());
-                each.accept(entry);
-            });
+            ResourceKey object = span.object();
+            if (object != null) {
+                stories.read(snapshot, object.path(), span, each);
+            } else {
+                new Story(snapshot, span).read(row -> {
+                    JournalEntry entry = EntryCodec.decode(row.payload(), row.manifest());
+                    entry.committedAt(row.ordering());
+                    each.accept(entry);
+                });
+            }
             return snapshot.extent();
         });
     }

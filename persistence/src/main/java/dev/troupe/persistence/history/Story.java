@@ -10,13 +10,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads a range of rows in order, of all objects or of one. */
+/** Reads a range of rows of all objects, in order. */
 final class Story {
     private static final String ALL = "SELECT " + JournalReader.ROW + " FROM event_journal"
             + " WHERE event_ser_id = ? AND ordering > ? AND ordering <= ? ORDER BY ordering LIMIT ?";
-    private static final String OF_ONE = "SELECT " + JournalReader.ROW + " FROM event_journal"
-            + " WHERE event_ser_id = ? AND persistence_id = ? AND sequence_number > ? AND sequence_number <= ?"
-            + " ORDER BY sequence_number LIMIT ?";
 
     private final Snapshot snapshot;
     private final RevisionRange span;
@@ -27,24 +24,11 @@ final class Story {
     }
 
     void read(Consumer<Row> each) throws SQLException {
-        var object = span.object();
-        if (object == null) {
-            long[] last = {span.after()};
-            Parts.read(limit ->
-                    snapshot.read(ALL, List.of(EntrySerializer.IDENTIFIER, last[0], span.upTo(), limit), result -> {
-                        Row row = snapshot.row(result);
-                        last[0] = row.ordering();
-                        each.accept(row);
-                    }));
-            return;
-        }
-        String name = object.path();
-        long[] last = {SequenceIndex.at(snapshot, name, span.after())};
-        long end = SequenceIndex.at(snapshot, name, span.upTo());
+        long[] last = {span.after()};
         Parts.read(limit ->
-                snapshot.read(OF_ONE, List.of(EntrySerializer.IDENTIFIER, name, last[0], end, limit), result -> {
+                snapshot.read(ALL, List.of(EntrySerializer.IDENTIFIER, last[0], span.upTo(), limit), result -> {
                     Row row = snapshot.row(result);
-                    last[0] = row.sequenceNumber();
+                    last[0] = row.ordering();
                     each.accept(row);
                 }));
     }

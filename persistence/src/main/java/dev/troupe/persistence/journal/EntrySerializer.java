@@ -1,5 +1,6 @@
 package dev.troupe.persistence.journal;
 
+import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.protocol.journal.JournalEntry;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
@@ -25,6 +26,9 @@ public final class EntrySerializer extends SerializerWithStringManifest {
 
     @Override
     public Object fromBinary(byte[] bytes, String manifest) {
-        return EntryCodec.decode(bytes, manifest);
+        // The row of a Secret can only be decrypted with its name and number, which a serializer does not get.
+        return RowCipher.isEncrypted(manifest)
+                ? new RowCipher.Stored(manifest, bytes)
+                : EntryCodec.decode(bytes, manifest);
     }
 }

@@ -2,7 +2,7 @@ package dev.troupe.persistence.journal;
 
 import dev.troupe.protocol.journal.EntityJournal;
 
-/** Why a write failed. It reaches the entity as the cause of Pekko's {@code JournalFailureException}. */
+/** Why a write failed. It reaches the entity in Pekko's signal {@code JournalPersistFailed}. */
 public abstract sealed class JournalException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -23,10 +23,10 @@ public abstract sealed class JournalException extends RuntimeException {
     }
 
     /** The database refuses this write permanently, because of an invalid value. */
-    public static final class Unwritable extends JournalException {
+    public static final class Unwritable extends JournalException implements EntityJournal.Permanent {
         private static final long serialVersionUID = 1L;
 
-        Unwritable(String persistenceId, String why) {
+        public Unwritable(String persistenceId, String why) {
             super(persistenceId + " cannot be written: " + why);
         }
     }

@@ -35,8 +35,8 @@ public final class JournalWriter implements AutoCloseable {
     private final Thread thread;
     private volatile boolean open = true;
     private int inProgress;
-    private long notBefore;
-    private JournalException.@Nullable Unavailable lastFailure;
+    private volatile long notBefore;
+    private volatile JournalException.@Nullable Unavailable lastFailure;
 
     /**
      * @param maxBatchRows the maximum number of rows in a transaction, unless a single job has more
@@ -60,6 +60,12 @@ public final class JournalWriter implements AutoCloseable {
     /** The number of writes that wait for the next batch. */
     public int waiting() {
         return queue.size();
+    }
+
+    /** Why writes fail without an attempt, between two attempts to reconnect; otherwise null. */
+    public JournalException.@Nullable Unavailable outage() {
+        JournalException.Unavailable recent = lastFailure;
+        return recent != null && System.nanoTime() - notBefore < 0 ? recent : null;
     }
 
     /** Finishes the batch in progress and fails the others. */
@@ -88,10 +94,9 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     private void write(List<WriteJob> batch) {
-        JournalException.Unavailable recent = lastFailure;
-        if (recent != null && System.nanoTime() - notBefore < 0) {
-            // Nothing of this batch was sent, whatever the outcome of the failed one.
-            fail(batch, recent.undecided() ? new JournalException.Unavailable("it does not answer", false) : recent);
+        JournalException.Unavailable outage = outage();
+        if (outage != null) {
+            fail(batch, outage);
             return;
         }
         try {
@@ -171,8 +176,9 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     private void unavailable(List<WriteJob> jobs, JournalException.Unavailable why) {
-        lastFailure = why;
         notBefore = System.nanoTime() + RECONNECT_NANOS;
+        // Nothing of later batches is sent, whatever the outcome of the failed one.
+        lastFailure = why.undecided() ? new JournalException.Unavailable("it does not answer", false) : why;
         fail(jobs, why);
     }
 

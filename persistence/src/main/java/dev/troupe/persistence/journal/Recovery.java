@@ -26,6 +26,10 @@ public final class Recovery {
     private final ConcurrentHashMap<String, CompletableFuture<Void>> writing = new ConcurrentHashMap<>();
     private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
     private final Set<String> guessed = ConcurrentHashMap.newKeySet();
+    private final Set<String> assumed = ConcurrentHashMap.newKeySet();
+
+    /** The sequence numbers of actors that are between the two steps of their recovery. */
+    private final ConcurrentHashMap<String, Long> recovering = new ConcurrentHashMap<>();
 
     /**
      * @param catchUp brings memory up to the committed head
@@ -88,13 +92,43 @@ public final class Recovery {
         return find(persistenceId);
     }
 
-    /** Whether only the database knows the last row, and memory is not outdated: most likely there is none. */
-    boolean isProbablyNew(String persistenceId) {
-        return lastRows.find(persistenceId) == null
+    /** The first step of a recovery: as {@link #lastRow}, but empty at once after {@link #assumeNew}. */
+    public CompletionStage<Optional<CommittedRow>> snapshotRow(String persistenceId) {
+        CompletionStage<Optional<CommittedRow>> last = assumed.remove(persistenceId)
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : lastRow(persistenceId);
+        return last.thenApply(row -> {
+            recovering.put(persistenceId, sequenceNumber(row));
+            return row;
+        });
+    }
+
+    /** The second step: the number that the first one has found, so that the database is asked at most once. */
+    public CompletionStage<Long> highestSequenceNumber(String persistenceId) {
+        Long found = recovering.remove(persistenceId);
+        return found == null
+                ? lastRow(persistenceId).thenApply(Recovery::sequenceNumber)
+                : CompletableFuture.completedFuture(found);
+    }
+
+    private static long sequenceNumber(Optional<CommittedRow> row) {
+        return row.map(CommittedRow::sequenceNumber).orElse(0L);
+    }
+
+    /**
+     * Lets the next recovery find nothing, if only the database knows the last row and memory is not outdated: most likely
+     * there is none. Returns whether it will.
+     */
+    public boolean assumeNew(String persistenceId) {
+        boolean probablyNew = lastRows.find(persistenceId) == null
                 && !writing.containsKey(persistenceId)
                 && !doubtful.contains(persistenceId)
                 && !guessed.contains(persistenceId)
                 && informed.getAsBoolean();
+        if (probablyNew) {
+            assumed.add(persistenceId);
+        }
+        return probablyNew;
     }
 
     private CompletionStage<Optional<CommittedRow>> find(String id) {

@@ -1,17 +1,13 @@
 package dev.troupe.persistence.plugin;
 
-import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.StoredEvent;
 import dev.troupe.protocol.journal.ChangeType;
-import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.object.ObjectHeader;
+import dev.troupe.protocol.journal.ObjectState;
 import dev.troupe.protocol.object.StoredObject;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,20 +22,17 @@ import scala.jdk.javaapi.FutureConverters;
 
 /**
  * Pekko's snapshot store, {@code troupe.snapshot-store}. It stores nothing: an entity's last row contains its whole
- * state, so its last {@link JournalEntry}, which is in memory, serves as the snapshot. The entry of a deletion has an
- * empty object. Other persistent actors have no snapshots here and replay their events.
+ * state, so the {@link ObjectState} of that row, which is in memory, serves as the snapshot.
+ * Other persistent actors have no snapshots here and replay their events.
  */
 public final class LastEntryStore extends SnapshotStore {
-    private static final byte[] NOTHING = "{\"metadata\":{}}".getBytes(StandardCharsets.UTF_8);
-    private static final ObjectHeader NO_HEADER = new ObjectHeader("", Map.of(), List.of(), false, "");
-
     private final Persistence persistence = Persistence.get(context().system());
 
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
         CompletionStage<Optional<SelectedSnapshot>> found = persistence
                 .recovery()
-                .lastRow(persistenceId)
+                .snapshotRow(persistenceId)
                 .thenCompose(row -> {
                     if (row.isEmpty() || row.get().type() == null) {
                         return CompletableFuture.completedFuture(Optional.empty());
@@ -73,12 +66,9 @@ public final class LastEntryStore extends SnapshotStore {
             return Optional.empty();
         }
         StoredObject object = row.object();
-        StoredObject state = object != null
-                ? object
-                : new StoredObject(ResourceKey.parse(row.persistenceId()), row.revision(), NO_HEADER, NOTHING);
         return Optional.of(SelectedSnapshot.create(
                 new SnapshotMetadata(row.persistenceId(), row.sequenceNumber(), 0L),
-                JournalEntry.recovered(type, state)));
+                object == null || type == ChangeType.DELETED ? ObjectState.ABSENT : ObjectState.of(object)));
     }
 
     /** A recovery to an earlier point, which only tools request. */

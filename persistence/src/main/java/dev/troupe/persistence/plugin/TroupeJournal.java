@@ -1,13 +1,15 @@
 package dev.troupe.persistence.plugin;
 
+import dev.troupe.api.Failures;
 import dev.troupe.persistence.Persistence;
-import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.JournalException;
 import dev.troupe.persistence.journal.PendingRow;
 import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.journal.StoredEvent;
 import dev.troupe.persistence.journal.WriteJob;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.trace.TraceSpan;
+import dev.troupe.protocol.trace.Tracing;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -25,6 +28,7 @@ import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
+import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -40,31 +44,44 @@ public final class TroupeJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
-        List<PendingRow> rows = new ArrayList<>();
-        List<Optional<Exception>> outcomes = new ArrayList<>();
-        for (AtomicWrite write : writes) {
-            outcomes.add(prepare(write, rows));
-        }
-        if (rows.isEmpty()) {
-            return Future.successful(outcomes);
-        }
-        WriteJob job = new WriteJob(rows);
+        List<PendingRow> rows = new ArrayList<>(1);
+        List<Optional<Exception>> outcomes = new ArrayList<>(1);
         try {
-            persistence.recovery().writes(job);
-        } catch (JournalException.Unavailable e) {
-            return FutureConverters.asScala(CompletableFuture.failedFuture(e));
+            for (AtomicWrite write : writes) {
+                outcomes.add(prepare(write, rows));
+            }
+            return rows.isEmpty() ? Future.successful(outcomes) : submit(new WriteJob(rows), outcomes);
+        } catch (JournalException e) {
+            return Futures.failed(e);
         }
+    }
+
+    private Future<Iterable<Optional<Exception>>> submit(WriteJob job, List<Optional<Exception>> outcomes) {
+        persistence.recovery().writes(job);
+        TraceSpan span = trace(job.rows().getFirst().event());
         persistence.writer().submit(job);
-        // Not thenApply: the entity must receive the JournalException itself, not a wrapper.
-        CompletableFuture<Iterable<Optional<Exception>>> written = new CompletableFuture<>();
+        Promise<Iterable<Optional<Exception>>> written = Promise.apply();
         var _ = job.done().whenComplete((done, failure) -> {
             if (failure == null) {
-                written.complete(outcomes);
+                written.success(outcomes);
             } else {
-                written.completeExceptionally(failure);
+                span.failed(Failures.text(failure));
+                written.failure(failure);
             }
+            span.end();
         });
-        return FutureConverters.asScala(written);
+        return written.future();
+    }
+
+    private static TraceSpan trace(Object event) {
+        if (!(event instanceof JournalEntry entry)) {
+            return TraceSpan.NONE;
+        }
+        TraceSpan span = Tracing.below(entry.traceparent(), "journal");
+        if (span != TraceSpan.NONE) {
+            entry.tracedBy(span.traceparent());
+        }
+        return span;
     }
 
     @Override
@@ -88,10 +105,7 @@ public final class TroupeJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long from) {
-        return FutureConverters.asScala(persistence
-                .recovery()
-                .lastRow(persistenceId)
-                .thenApply(row -> row.map(CommittedRow::sequenceNumber).orElse(0L)));
+        return FutureConverters.asScala(persistence.recovery().highestSequenceNumber(persistenceId));
     }
 
     /** Adds the rows of a write, or returns the reason why it can never be written. */
@@ -102,6 +116,9 @@ public final class TroupeJournal extends AsyncWriteJournal {
                 prepared.add(prepare(event));
             }
         } catch (Exception e) {
+            if (write.payload().head().payload() instanceof JournalEntry) { // a rejection would stop the entity
+                throw new JournalException.Unwritable(write.persistenceId(), Failures.text(e));
+            }
             return Optional.of(e);
         }
         rows.addAll(prepared);

@@ -2,7 +2,6 @@ package dev.troupe.persistence.cluster;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -73,7 +72,7 @@ public final class NodeMain {
                 for (int i = 0; i < writes; i++) {
                     ResourceKey key = new ResourceKey("configmaps", "default", name + i / WRITES_A_NAME);
                     long began = System.nanoTime();
-                    ObjectEntity.State state =
+                    TestNode.State state =
                             i % WRITES_A_NAME == WRITES_A_NAME - 1 ? node.delete(key) : node.put(key, "v" + i);
                     out.println("ack " + key.path() + " " + state.sequenceNumber() + " " + state.revision() + " "
                             + began + " " + System.nanoTime());

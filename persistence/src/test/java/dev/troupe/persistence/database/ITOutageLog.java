@@ -9,7 +9,6 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.journal.JournalException;
 import dev.troupe.persistence.journal.PendingRow;
 import dev.troupe.persistence.journal.WriteJob;
-import dev.troupe.persistence.support.ObjectEntity;
 import dev.troupe.persistence.support.Recorder;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
@@ -67,7 +66,7 @@ class ITOutageLog {
         assertThat(server.address()).isEqualTo(first.address());
 
         await().untilAsserted(() -> assertThat(write("after")).succeedsWithin(Duration.ofMinutes(1)));
-        ObjectEntity.State changed = node.put(KEY, "after");
+        TestNode.State changed = node.put(KEY, "after");
         assertThat(changed.revision()).isEqualTo(4); // the refused write left no gap
         await().untilAsserted(() -> assertThat(recorder.heard()).contains("MODIFIED web@4"));
         assertThat(node.feed().catchUp().toCompletableFuture()).succeedsWithin(Duration.ofMinutes(1));

@@ -3,7 +3,7 @@ package dev.troupe.persistence.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.ResourceKey;
-import dev.troupe.persistence.support.ObjectEntity;
+import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
@@ -14,7 +14,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,8 +60,8 @@ class ITSessionSettings {
         try (TestNode one = new TestNode(TestSystem.local(address));
                 TestNode other = new TestNode(TestSystem.local(address))) {
             for (int i = 0; i < 50; i++) {
-                var first = one.persistence().journal().append(entry("one-" + i), 1);
-                var second = other.persistence().journal().append(entry("other-" + i), 1);
+                var first = one.append(entry("one-" + i), 1);
+                var second = other.append(entry("other-" + i), 1);
                 assertThat(first).succeedsWithin(Duration.ofMinutes(1));
                 assertThat(second).succeedsWithin(Duration.ofMinutes(1));
             }
@@ -70,6 +69,6 @@ class ITSessionSettings {
     }
 
     private static JournalEntry entry(String name) {
-        return ObjectEntity.put(new ResourceKey("configmaps", "default", name), null, Map.of(), "v");
+        return Entries.creation(new ResourceKey("configmaps", "default", name), "v");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.journal.CommittedRow;
-import dev.troupe.persistence.support.ObjectEntity;
+import dev.troupe.persistence.support.Entries;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.ChangeType;
@@ -74,7 +74,7 @@ class FeedViewTest {
         TreeMap<ResourceKey, StoredObject> state = new TreeMap<>();
         for (long revision = 1; revision <= ROWS; revision++) {
             ResourceKey key = new ResourceKey("configmaps", "default", "cm-" + random.nextInt(NAMES));
-            StoredObject object = ObjectEntity.object(key, Map.of(), "").at(revision);
+            StoredObject object = Entries.object(key, Map.of(), "").at(revision);
             ChangeType type = ChangeType.CREATED;
             if (state.containsKey(key)) {
                 type = random.nextBoolean() ? ChangeType.UPDATED : ChangeType.DELETED;

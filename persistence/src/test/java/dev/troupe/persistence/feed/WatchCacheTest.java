@@ -3,7 +3,7 @@ package dev.troupe.persistence.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.ResourceKey;
-import dev.troupe.persistence.support.ObjectEntity;
+import dev.troupe.persistence.support.Entries;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +55,6 @@ class WatchCacheTest {
     }
 
     private static WatchCacheEvent row(long revision, String data) {
-        return new WatchCacheEvent(ObjectEntity.object(KEY, Map.of(), data).at(revision), true, null);
+        return new WatchCacheEvent(Entries.object(KEY, Map.of(), data).at(revision), true, null);
     }
 }

@@ -11,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.ApiException;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
 import dev.troupe.persistence.support.Recorder;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
@@ -119,7 +118,7 @@ class ITCompaction {
         node.close();
         node = start();
 
-        ObjectEntity.State made = node.put(map("gone"), "back");
+        TestNode.State made = node.put(map("gone"), "back");
 
         assertThat(made.sequenceNumber()).isEqualTo(3);
         assertThat(made.revision()).isEqualTo(13);

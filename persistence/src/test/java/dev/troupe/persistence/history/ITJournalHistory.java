@@ -9,6 +9,7 @@ import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
+import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +129,38 @@ class ITJournalHistory {
         assertThat(story(RevisionRange.FROM_THE_BEGINNING, 5, B))
                 .extracting(JournalEntry::revision)
                 .containsExactly(2L, 4L, 5L);
+    }
+
+    /** More rows than one query of the read journal takes, by their number and by their size, with a gap. */
+    @Test
+    void theLongStoryOfOneObjectIsComplete() throws SQLException {
+        for (int i = 1; i <= 120; i++) {
+            node.put(A, i + "x".repeat(i % 4 == 0 ? 900_000 : 0));
+        }
+        Journals.execute(database, "DELETE FROM event_journal WHERE sequence_number BETWEEN 60 AND 69");
+
+        assertThat(story(2, 119, A))
+                .extracting(JournalEntry::revision)
+                .isEqualTo(LongStream.rangeClosed(3, 119)
+                        .filter(i -> i < 60 || i > 69)
+                        .boxed()
+                        .toList());
+    }
+
+    @Test
+    void aCompactionDuringTheStoryOfOneObjectIsAnErrorAndNoGap() {
+        for (int i = 1; i <= 60; i++) {
+            node.put(A, "v" + i);
+        }
+        ClusterHistory history = node.persistence().history();
+
+        assertThatThrownBy(() -> history.story(new RevisionRange(RevisionRange.FROM_THE_BEGINNING, 60, A), entry -> {
+                    if (entry.revision() == 1) {
+                        history.compact(60);
+                    }
+                }))
+                .isInstanceOf(ApiException.class)
+                .hasMessage("the history of configmaps/default/a was compacted while it was read");
     }
 
     @Test

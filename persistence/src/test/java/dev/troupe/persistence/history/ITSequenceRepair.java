@@ -9,14 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.journal.JournalException;
-import dev.troupe.persistence.support.ObjectEntity;
+import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
@@ -70,15 +69,10 @@ class ITSequenceRepair {
     void aNodeWithTheOldNumbersInMemoryCannotOverwriteTheObject() throws SQLException {
         damage();
         try (TestNode old = start()) {
-            long last = old.persistence()
-                    .journal()
-                    .last(KEY.path())
-                    .toCompletableFuture()
-                    .join()
-                    .number();
+            long last = old.get(KEY).sequenceNumber();
             forgetTheCheck();
             start().close();
-            assertThat(old.persistence().journal().append(ObjectEntity.put(KEY, null, Map.of(), "stale"), last + 1))
+            assertThat(old.append(Entries.creation(KEY, "stale"), last + 1))
                     .failsWithin(Duration.ofMinutes(1))
                     .withThrowableOfType(ExecutionException.class)
                     .withCauseInstanceOf(JournalException.Refused.class);

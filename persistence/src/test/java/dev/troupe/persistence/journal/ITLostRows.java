@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
+import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
@@ -14,7 +14,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,7 +99,7 @@ class ITLostRows {
     }
 
     private static CompletionStage<Void> create(TestNode node) {
-        return node.persistence().journal().append(ObjectEntity.put(OTHER, null, Map.of(), "v"), 1);
+        return node.append(Entries.creation(OTHER, "v"), 1);
     }
 
     private static void awaitEnd(TestNode node) {

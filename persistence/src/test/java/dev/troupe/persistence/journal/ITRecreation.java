@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
 import dev.troupe.persistence.support.Recorder;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
@@ -29,7 +28,7 @@ class ITRecreation {
                     .subscribe(
                             FeedFilter.of("configmaps").inNamespace("default").named("phoenix"), 0, recorder);
             for (int i = 0; i < TIMES; i++) {
-                ObjectEntity.State created = node.put(KEY, "life " + i);
+                TestNode.State created = node.put(KEY, "life " + i);
                 assertThat(created.sequenceNumber()).isEqualTo(2L * i + 1);
                 expected.add("ADDED phoenix@" + created.revision());
                 if (i % 10 == 0) {

@@ -60,7 +60,7 @@ class ITSlowDisk {
         try (TestNode node = start(database)) {
             node.put(new ResourceKey("configmaps", "default", "quiet"), "v");
             node.put(KEY, "v");
-            node.put(KEY, "v");
+            node.put(KEY, "w");
         }
         execute("INSERT INTO event_journal (ordering, persistence_id, sequence_number, writer, write_timestamp,"
                 + " adapter_manifest, event_ser_id, event_ser_manifest, event_payload)"

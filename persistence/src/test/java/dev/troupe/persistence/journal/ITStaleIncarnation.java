@@ -3,9 +3,9 @@ package dev.troupe.persistence.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,8 @@ class ITStaleIncarnation {
         node.put(KEY, "by the old incarnation");
         other.feed().catchUp().toCompletableFuture().join();
         other.put(KEY, "by the new incarnation");
-        List<CompletableFuture<ObjectEntity.State>> neighbours = new ArrayList<>();
-        CompletableFuture<ObjectEntity.State> stale;
+        List<CompletableFuture<TestNode.State>> neighbours = new ArrayList<>();
+        CompletableFuture<TestNode.State> stale;
 
         try (Connection holder = TestDatabase.connect(database)) {
             lock(holder, "pg_advisory_lock");
@@ -59,7 +60,13 @@ class ITStaleIncarnation {
         }
 
         neighbours.forEach(neighbour -> assertThat(neighbour.join().exists()).isTrue());
-        assertThat(stale).isNotDone();
+        assertThat(stale)
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(503));
         assertThat(rows("persistence_id = '" + KEY.path() + "'")).isEqualTo(2);
         assertThat(rows("true")).isEqualTo(NEIGHBOURS + 2L);
         // The old incarnation restarts, and reads the rows of the new one before it answers.
@@ -67,7 +74,7 @@ class ITStaleIncarnation {
         assertThat(node.put(KEY, "as the current one").sequenceNumber()).isEqualTo(3);
     }
 
-    private CompletableFuture<ObjectEntity.State> put(int i) {
+    private CompletableFuture<TestNode.State> put(int i) {
         return node.putAsync(new ResourceKey("configmaps", "default", "neighbour-" + i), Map.of(), "")
                 .toCompletableFuture();
     }

@@ -1,84 +1,122 @@
 package dev.troupe.persistence.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.database.DatabaseAddress;
-import dev.troupe.persistence.support.ObjectEntity;
+import dev.troupe.persistence.journal.JournalException;
+import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
-import dev.troupe.protocol.feed.ChangeFeed;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
-import java.util.Map;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** The entity on the plugins and a real database. */
 class ITEntity {
     private static final ResourceKey KEY = new ResourceKey("configmaps", "default", "web");
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final DatabaseAddress database = TestDatabase.create();
-    private ActorTestKit kit = ActorTestKit.create("troupe", TestSystem.local(database));
+    private TestNode node = start();
+
+    private TestNode start() {
+        return new TestNode(
+                ConfigFactory.parseString("troupe.persistence.load-rows = 1").withFallback(TestSystem.local(database)));
+    }
+
+    private void restart() {
+        node.close();
+        node = start();
+    }
 
     @AfterEach
     void stop() {
-        kit.shutdownTestKit();
+        node.close();
     }
 
     @Test
     void repliesCarryTheRevision() {
-        ActorRef<ObjectEntity.Command> entity = kit.spawn(ObjectEntity.create(KEY));
+        assertThat(node.put(KEY, "one").revision()).isEqualTo(1);
+        assertThat(node.put(KEY, "two").revision()).isEqualTo(2);
+        assertThat(node.get(KEY).revision()).isEqualTo(2);
 
-        assertThat(put(entity, "one").revision()).isEqualTo(1);
-        assertThat(put(entity, "two").revision()).isEqualTo(2);
-        ChangeFeed feed = Persistence.get(kit.system()).feed();
-        assertThat(feed.await(2)).succeedsWithin(Duration.ofMinutes(1));
-        assertThat(feed.find(KEY).orElseThrow().revision()).isEqualTo(2);
+        assertThat(node.feed().await(2)).succeedsWithin(TIMEOUT);
+        assertThat(node.feed().find(KEY).orElseThrow().revision()).isEqualTo(2);
     }
 
     @Test
     void recoversItsLastEntryWithRevisionAndSequenceNumber() {
-        put(kit.spawn(ObjectEntity.create(KEY)), "one");
-        kit.shutdownTestKit();
-        kit = ActorTestKit.create("troupe", TestSystem.local(database));
+        node.put(KEY, "one");
+        restart();
 
-        ActorRef<ObjectEntity.Command> again = kit.spawn(ObjectEntity.create(KEY));
-
-        ObjectEntity.State recovered = get(again);
-        assertThat(recovered.revision()).isEqualTo(1);
-        assertThat(recovered.sequenceNumber()).isEqualTo(1);
-        assertThat(put(again, "two").sequenceNumber()).isEqualTo(2);
+        assertThat(node.get(KEY).revision()).isEqualTo(1);
+        assertThat(node.put(KEY, "two").sequenceNumber()).isEqualTo(2);
     }
 
     @Test
     void aDeletedObjectRecoversAsGoneAndItsNameContinues() {
-        ActorRef<ObjectEntity.Command> entity = kit.spawn(ObjectEntity.create(KEY));
-        put(entity, "one");
-        TestProbe<ObjectEntity.State> probe = kit.createTestProbe();
-        entity.tell(new ObjectEntity.Delete(probe.ref()));
-        assertThat(probe.receiveMessage().exists()).isFalse();
-        kit.stop(entity);
+        node.put(KEY, "one");
+        node.delete(KEY);
+        node.passivate(KEY);
 
-        ActorRef<ObjectEntity.Command> again = kit.spawn(ObjectEntity.create(KEY));
-
-        assertThat(get(again).exists()).isFalse();
-        ObjectEntity.State created = put(again, "two");
-        assertThat(created.exists()).isTrue();
-        assertThat(created.sequenceNumber()).isEqualTo(3);
+        assertThat(node.get(KEY).exists()).isFalse();
+        assertThat(node.put(KEY, "two").sequenceNumber()).isEqualTo(3);
     }
 
-    private ObjectEntity.State put(ActorRef<ObjectEntity.Command> entity, String data) {
-        TestProbe<ObjectEntity.State> probe = kit.createTestProbe();
-        entity.tell(new ObjectEntity.Put(Map.of(), data, probe.ref()));
-        return probe.receiveMessage();
+    /** The first attempt has the number 1, which the database refuses. */
+    @Test
+    void aNameThatMemoryHasForgottenIsCreatedAfterItsOldRows() {
+        node.put(KEY, "one");
+        node.delete(KEY);
+        node.put(new ResourceKey("configmaps", "default", "other"), "one");
+        restart();
+        await().until(() -> node.persistence().journal().assumeNew(KEY.path()));
+
+        assertThat(node.put(KEY, "two").sequenceNumber()).isEqualTo(3);
+        assertThat(node.get(KEY).revision()).isEqualTo(4);
     }
 
-    private ObjectEntity.State get(ActorRef<ObjectEntity.Command> entity) {
-        TestProbe<ObjectEntity.State> probe = kit.createTestProbe();
-        entity.tell(new ObjectEntity.Get(probe.ref()));
-        return probe.receiveMessage();
+    @Test
+    void aWriteThatTheDatabaseNeverAcceptsIsAnInternalErrorWithItsCause() throws SQLException {
+        node.put(KEY, "one");
+        try (Connection connection = TestDatabase.connect(database);
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "ALTER TABLE event_journal ADD CONSTRAINT small CHECK (octet_length(event_payload) < 5000)");
+        }
+
+        assertThatThrownBy(() -> node.put(KEY, "x".repeat(5000)))
+                .cause()
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(500))
+                .hasMessageContaining("small");
+        assertThat(node.put(KEY, "two").revision()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 5})
+    void theJournalAcceptsOnlyTheSuccessorOfTheHighestRowAfterCompaction(long number) {
+        List.of("one", "two", "three").forEach(data -> node.put(KEY, data));
+        assertThat(node.persistence().history().compact(3).deleted()).isEqualTo(2);
+
+        assertThat(node.append(Entries.creation(KEY, "late"), number))
+                .failsWithin(TIMEOUT)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(JournalException.Refused.class);
+        assertThat(node.put(KEY, "four").sequenceNumber()).isEqualTo(4);
     }
 }

@@ -8,6 +8,10 @@ import java.util.concurrent.CompletionStage;
 
 /** Allocates unique values from shared ranges. Every allocation is in the journal before the reply. */
 public interface Allocator {
+    /** Of the kinds that have no such values. */
+    Allocator NONE = (owner, _, _) -> {
+        throw new IllegalStateException(owner + " allocates no values");
+    };
 
     /**
      * Allocates all requested values or none.

@@ -87,7 +87,7 @@ public interface ResourceStrategy {
 
     /** Allocates the values of {@link #allocationRequests}. */
     default Allocator allocator() {
-        throw new IllegalStateException("this kind allocates no values");
+        return Allocator.NONE;
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.List;
 public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{28} %msg%n";
     private static final List<String> LIBRARIES =
-            List.of("org.apache.pekko", "org.flywaydb", "io.netty", "io.vertx", "io.grpc");
+            List.of("org.apache.pekko", "org.flywaydb", "io.netty", "io.vertx", "io.grpc", "slick");
 
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {
@@ -34,6 +34,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         out.setEncoder(encoder);
         out.start();
         LIBRARIES.forEach(library -> loggers.getLogger(library).setLevel(Level.WARN));
+        // Pekko would log each message that a full stash drops. EntityFailures counts them.
+        loggers.getLogger("dev.troupe.resource.ObjectEntity").setLevel(Level.ERROR);
         loggers.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR);
         Logger root = loggers.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getProperty("troupe.log-level", "INFO")));

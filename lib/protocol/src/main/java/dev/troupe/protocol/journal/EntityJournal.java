@@ -1,38 +1,31 @@
 package dev.troupe.protocol.journal;
 
-import dev.troupe.protocol.object.StoredObject;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The journal, for the entities of this node. */
+/** The plugins for Pekko Persistence that entities use, and what they can ask the journal beside Pekko's protocol. */
 public interface EntityJournal {
+    /** The journal plugin. It sets the revision of a {@link JournalEntry} before it acknowledges the write. */
+    String JOURNAL_PLUGIN = "troupe.journal";
+
+    /** The snapshot store. Its snapshot is the {@link ObjectState} after the last entry. */
+    String SNAPSHOT_PLUGIN = "troupe.snapshot-store";
+
     /**
-     * The last entry of an object. Completes at once for an object that exists. Fails if only the database knows the
-     * answer, and does not respond.
+     * Lets the next recovery of an entity find nothing without a query, if nothing in this node's memory speaks against
+     * that. If the name does have entries, the first write fails as {@link Outdated}.
      *
      * @param path of the object's key
+     * @return whether the recovery will do so
      */
-    CompletionStage<LastEntry> last(String path);
+    boolean assumeNew(String path);
 
-    /** Whether this node's memory has no entry of an object, nor anything that speaks against it. */
-    boolean isProbablyNew(String path);
+    /** Why a write would fail right now without an attempt; null if the journal would try it. */
+    @Nullable
+    RuntimeException outage();
 
-    /**
-     * Appends an entry. Completes after the commit; the entry has its revision then. After a failure the entity must
-     * read its last entry again, because the entry may be stored, or another node may have written.
-     *
-     * @param number the entry's position among the entries of its object, which is the last one's plus one
-     */
-    CompletionStage<Void> append(JournalEntry entry, long number);
-
-    /**
-     * Where an entity continues.
-     *
-     * @param number the last entry's position among the entries of its object; 0 if there is none
-     * @param object null if it does not exist
-     */
-    record LastEntry(long number, @Nullable StoredObject object) {}
-
-    /** A failure of an append that has stored nothing, because its number does not follow the object's last one. */
+    /** The failure of a write that has stored nothing, because its number does not follow the object's last one. */
     interface Outdated {}
+
+    /** The failure of a write that the database will never accept. */
+    interface Permanent {}
 }

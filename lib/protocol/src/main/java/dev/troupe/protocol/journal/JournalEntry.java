@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * recover from the last one alone.
  *
  * <p>The revision is known only after the commit. The journal fills it in before it acknowledges the write, so
- * {@code thenRun} and {@code thenReply} see it, and on replay from the row; the event handler runs earlier and must
- * keep the entry itself, not a copy.
+ * {@code thenRun} and {@code thenReply} see it, in the entry and in its {@link #state}.
  */
 public final class JournalEntry {
     private final ChangeType type;
     private final ObjectEvent event;
+    private final ObjectState state;
     private volatile StoredObject object;
     private volatile @Nullable String traceparent;
 
@@ -27,13 +27,7 @@ public final class JournalEntry {
         this.type = type;
         this.event = event;
         this.object = object.revision() == 0 ? object : object.at(0);
-    }
-
-    /** Creates an entry from this node's memory: committed, and without its event. */
-    public static JournalEntry recovered(ChangeType type, StoredObject object) {
-        JournalEntry entry = new JournalEntry(type, ObjectEvent.unknown(), object);
-        entry.object = object;
-        return entry;
+        this.state = type == ChangeType.DELETED ? ObjectState.ABSENT : ObjectState.of(this.object);
     }
 
     public ResourceKey key() {
@@ -44,7 +38,7 @@ public final class JournalEntry {
         return type;
     }
 
-    /** What happened; {@link ObjectEvent#unknown()} in an entry from which an entity recovered. */
+    /** What happened. */
     public ObjectEvent event() {
         return event;
     }
@@ -59,6 +53,11 @@ public final class JournalEntry {
         return object.revision();
     }
 
+    /** The state of the entity after this entry. */
+    public ObjectState state() {
+        return state;
+    }
+
     /** Whether the object exists after this entry. */
     public boolean exists() {
         return type != ChangeType.DELETED;
@@ -70,6 +69,9 @@ public final class JournalEntry {
             throw new IllegalArgumentException("not a revision: " + revision);
         }
         object = object.at(revision);
+        if (exists()) {
+            state.committed(object);
+        }
     }
 
     /** The span that caused this entry; null if it is not traced. */

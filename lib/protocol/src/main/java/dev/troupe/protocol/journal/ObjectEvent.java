@@ -17,15 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ObjectEvent(
         List<DomainEvent> facts, @Nullable JsonNode mergePatch, UserInfo by, String verb, Instant at) {
-    private static final ObjectEvent UNKNOWN =
-            new ObjectEvent(List.of(), null, new UserInfo("", List.of()), "", Instant.EPOCH);
-
     public ObjectEvent {
         facts = List.copyOf(facts);
-    }
-
-    /** The event of an entry that was read from a node's memory, which keeps objects without their events. */
-    public static ObjectEvent unknown() {
-        return UNKNOWN;
     }
 }
