@@ -40,6 +40,7 @@ image_programs='busybox busybox-static busybox'
 test_programs="$image_programs
 strace strace strace
 git git git
+curl curl curl
 dpkg-deb dpkg dpkg
 wrk wrk wrk
 npm npm nodejs-npm

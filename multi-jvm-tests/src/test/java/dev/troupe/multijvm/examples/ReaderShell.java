@@ -1,0 +1,105 @@
+package dev.troupe.multijvm.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.kubectl.KubectlProgram;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The shell of somebody who follows the manual. Its directory stands for the checkout: {@code ./troupe} there is the build
+ * under test, with an isolated cluster in {@code .troupe}. Variables last from one command to the next.
+ */
+final class ReaderShell {
+    private static final Path HOME = Path.of(System.getProperty("troupe.home"));
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration REPEAT_AFTER = Duration.ofMillis(500);
+
+    private static final String LAUNCHER = """
+            case $1 in up) set -- "$@" --isolated ;; esac
+            case "$1 $2" in "image make") ;; *) set -- "$@" --dir "$PWD/.troupe" ;; esac
+            exec "$LAUNCHER" "$@"
+            """;
+
+    private final Path directory;
+
+    ReaderShell(Path directory) throws IOException, InterruptedException {
+        this.directory = directory;
+        script(directory.resolve("troupe"), LAUNCHER);
+        script(
+                Files.createDirectory(directory.resolve("bin")).resolve("kubectl"),
+                "exec '" + KubectlProgram.find() + "' \"$@\"\n");
+        Files.createFile(directory.resolve("variables"));
+    }
+
+    private static void script(Path file, String text) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** @param path relative to the checkout */
+    static String page(String path) throws IOException {
+        return Files.readString(HOME.resolve(path));
+    }
+
+    /** Runs the commands of a page, and compares their output and exit codes with it. */
+    void follow(String page) throws IOException, InterruptedException {
+        List<PageCommand> commands = PageCommand.allOf(page);
+        assertThat(commands).isNotEmpty();
+        for (PageCommand command : commands) {
+            if (command.onlyReads()) {
+                await().atMost(TIMEOUT)
+                        .pollDelay(Duration.ZERO)
+                        .pollInterval(REPEAT_AFTER)
+                        .untilAsserted(() -> check(command));
+            } else {
+                check(command);
+            }
+        }
+    }
+
+    private void check(PageCommand command) throws IOException, InterruptedException {
+        int exitCode = run(command.line());
+        String output = Files.readString(directory.resolve("output"));
+        assertThat(command.shows(output) && command.fails() == (exitCode != 0))
+                .withFailMessage(
+                        "$ %s%nended with %d and printed:%n%s%nThe page shows:%n%s",
+                        command.line(), exitCode, output, command.shown())
+                .isTrue();
+    }
+
+    /** Returns the exit code. The output goes to a file, because {@code troupe up} leaves processes running. */
+    int run(String line) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        "bash",
+                        "-c",
+                        "set -a -o pipefail; . ./variables\n" + line + "\ncode=$?; export -p >variables; exit $code")
+                .directory(directory.toFile())
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile());
+        Map<String, String> variables = builder.environment();
+        variables.keySet().retainAll(Set.of("PATH")); // no proxy, and no kubeconfig of another cluster
+        variables.merge("PATH", directory + "/bin", (path, first) -> first + ':' + path);
+        variables.put("HOME", directory.toString());
+        variables.put("JAVA_HOME", System.getProperty("java.home"));
+        variables.put("LAUNCHER", HOME.resolve("troupe").toString());
+        variables.put("TROUPE_BUILD", "no");
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor(TIMEOUT)).as("%s has ended", line).isTrue();
+            return process.exitValue();
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+}
