@@ -2,15 +2,15 @@
 # Prepares a Debian, Ubuntu or Fedora machine for `troupe init` or `troupe join`: installs Troupe, and fixes the
 # settings that the preflight checks report. Run as root; repeatable.
 #
-#   provision.sh ADDRESS FOLDER [NODE…]
+#   provision.sh ADDRESS DIR [NODE…]
 #
 #     ADDRESS  this machine's address for the other machines
-#     FOLDER   the folder with the packages from `./troupe package`
+#     DIR      the directory with the packages from `./troupe package`
 #     NODE     addresses or networks of the other machines, for which firewalld opens the ports between nodes. Default:
 #              the network of ADDRESS
 set -euo pipefail
 
-usage="usage: provision.sh ADDRESS FOLDER [NODE…]"
+usage="usage: provision.sh ADDRESS DIR [NODE…]"
 address=${1:?$usage}
 folder=${2:?$usage}
 nodes=("${@:3}")
