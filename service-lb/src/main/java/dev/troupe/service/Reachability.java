@@ -35,6 +35,7 @@ public final class Reachability {
     private final Supplier<CompletionStage<Long>> committedHead;
     private final Predicate<PeerMachine> probe;
     private final Map<Class<?>, Consumer<Set<PeerMachine>>> listeners = new HashMap<>();
+    private Consumer<List<PeerMachine>> machinesListener = _ -> {};
     private volatile List<PeerMachine> others = List.of();
     private volatile Set<PeerMachine> unreachable = Set.of();
 
@@ -49,8 +50,15 @@ public final class Reachability {
     }
 
     /** Sets the other nodes of the cluster. */
-    public void use(Collection<PeerMachine> machines) {
+    public synchronized void use(Collection<PeerMachine> machines) {
         others = List.copyOf(machines);
+        machinesListener.accept(others);
+    }
+
+    /** Tells the other nodes to one listener, at once and after each change. It replaces the one before. */
+    public synchronized void followMachines(Consumer<List<PeerMachine>> listener) {
+        machinesListener = listener;
+        listener.accept(others);
     }
 
     /**

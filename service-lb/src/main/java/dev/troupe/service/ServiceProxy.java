@@ -2,6 +2,7 @@ package dev.troupe.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
@@ -49,6 +50,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
 
     private Set<String> underWay = Set.of();
     private Set<PeerMachine> unreachable = Set.of();
+    private Map<String, IpAddress> machines = Map.of();
     private Place place;
     private boolean complete;
     private boolean busy;
@@ -63,6 +65,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private record Complete() implements Command {}
 
     private record Unreachable(Set<PeerMachine> machines) implements Command {}
+
+    private record OtherNodes(List<PeerMachine> machines) implements Command {}
 
     private record Apply() implements Command {}
 
@@ -107,7 +111,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         this.timers = timers;
         this.told = told;
         ActorRef<Command> self = context.getSelf();
-        parts.reachability().follow(ServiceProxy.class, machines -> self.tell(new Unreachable(machines)));
+        parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));
+        parts.reachability().followMachines(others -> self.tell(new OtherNodes(others)));
         place = new Place(parts.node(), "");
         List<FeedFilter> watched = List.of(
                 FeedFilter.of(Resources.SERVICES),
@@ -126,14 +131,31 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 marked.addAll(told);
                 apply();
             }
-            case Unreachable(Set<PeerMachine> machines) -> {
-                unreachable = machines;
+            case Unreachable(Set<PeerMachine> silent) -> {
+                unreachable = silent;
                 marked.addAll(slices.keySet());
                 apply();
             }
+            case OtherNodes(List<PeerMachine> others) -> use(others);
             case Apply apply -> apply();
             case Applied applied -> applied(applied.unanswered(), applied.failure());
         }
+    }
+
+    /** Only the rules of Services with a local policy contain the addresses of other nodes. */
+    private void use(List<PeerMachine> others) {
+        Map<String, IpAddress> now = new HashMap<>();
+        others.forEach(machine -> now.put(machine.node(), machine.address()));
+        if (now.equals(machines)) {
+            return;
+        }
+        machines = Map.copyOf(now);
+        services.forEach((name, service) -> {
+            if (service.at("/spec/externalTrafficPolicy").asText().equals("Local")) {
+                marked.add(name);
+            }
+        });
+        apply();
     }
 
     private void applied(Set<String> unanswered, @Nullable Throwable failure) {
@@ -219,7 +241,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                             services.get(service),
                             List.copyOf(slices.getOrDefault(service, Map.of()).values()),
                             place,
-                            unreachable));
+                            unreachable,
+                            machines));
         }
         underWay = Set.copyOf(marked);
         marked.clear();
@@ -238,7 +261,12 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      *
      * @param service null if it was deleted
      */
-    private record Seen(@Nullable JsonNode service, List<JsonNode> slices, Place place, Set<PeerMachine> unreachable) {}
+    private record Seen(
+            @Nullable JsonNode service,
+            List<JsonNode> slices,
+            Place place,
+            Set<PeerMachine> unreachable,
+            Map<String, IpAddress> machines) {}
 
     private void rotate(Map<String, Seen> seen) {
         seen.forEach((name, now) -> {
@@ -266,7 +294,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 if (!tellHealth(name, now, ports)) {
                     unanswered.add(name);
                 }
-                tables.put(name, ServiceTable.of(ports));
+                tables.put(name, ServiceTable.of(ports, now.machines()));
                 parts.omissions().settled("Service " + name);
             } catch (RuntimeException odd) {
                 // The others must not be affected.

@@ -104,6 +104,20 @@ class ServiceProxyTest {
     }
 
     @Test
+    void aLocalServiceFollowsTheAddressesOfOtherNodes() {
+        create("web", """
+            {"type": "NodePort", "externalTrafficPolicy": "Local", "clusterIP": "10.96.0.7",
+             "ports": [{"port": 80, "nodePort": 30080, "protocol": "TCP"}]}""");
+        cluster.edit(
+                new ResourceKey(Resources.ENDPOINT_SLICES, "default", "web"),
+                tree -> ((ObjectNode) tree.at("/endpoints/0")).put("nodeName", "other"));
+        await().atMost(TIMEOUT).until(() -> applied("10.96.0.7"));
+        reachability.use(
+                List.of(new PeerMachine("other", IpAddress.parse("192.0.2.2"), IpAddress.parse("10.244.2.0"))));
+        await().atMost(TIMEOUT).until(() -> applied("192.0.2.2 . 30080"));
+    }
+
+    @Test
     void whatWasDeletedWhileItDidNotRunIsTakenAway() {
         create("gone", "{\"clusterIP\": \"10.96.0.7\", \"ports\": [{\"port\": 80, \"protocol\": \"TCP\"}]}");
         await().atMost(TIMEOUT).until(() -> applied("10.96.0.7"));

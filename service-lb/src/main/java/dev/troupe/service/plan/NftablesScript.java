@@ -132,6 +132,11 @@ public final class NftablesScript {
                 flags interval
                 elements = { %10$s }
               }
+              set %12$s {
+                type ipv4_addr
+                flags interval
+                elements = { %13$s }
+              }
             %11$s\
             """.formatted(
                         ANYWHERE,
@@ -144,7 +149,9 @@ public final class NftablesScript {
                         ServiceTable.BALANCERS,
                         ServiceTable.POD_NETWORKS,
                         joined(podNetworks(policy)),
-                        hairpins(policy));
+                        hairpins(policy),
+                        ServiceTable.OWN_PODS,
+                        policy.podSubnet());
     }
 
     /** The backend for each number, by a packet's destination: one map for each protocol, as the type requires. */

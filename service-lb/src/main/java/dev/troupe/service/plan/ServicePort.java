@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,12 +44,13 @@ public record ServicePort(
      * @param local whether it is on this node
      * @param ready false if it only serves while it terminates
      * @param preferred whether its hints ask this node to use it, and not the others
+     * @param node the name of its node; empty if the endpoint has none
      */
-    public record Backend(IpAddress address, int port, boolean local, boolean ready, boolean preferred)
+    public record Backend(IpAddress address, int port, boolean local, boolean ready, boolean preferred, String node)
             implements Comparable<Backend> {
         /** A ready one. */
         public Backend(IpAddress address, int port, boolean local) {
-            this(address, port, local, true, false);
+            this(address, port, local, true, false, "");
         }
 
         public Backend {
@@ -196,14 +198,15 @@ public record ServicePort(
                 if (address.isEmpty()) {
                     continue;
                 }
-                boolean local = Json.text(endpoint, "nodeName").equals(place.node());
+                String node = Json.text(endpoint, "nodeName");
+                boolean local = node.equals(place.node());
                 JsonNode conditions = endpoint.path("conditions");
                 if (conditions.path("ready").asBoolean(true)) {
-                    ready.add(new Backend(
-                            address.get(), target, local, true, !preferred.isEmpty() && preferred.contains(endpoint)));
+                    boolean isPreferred = !preferred.isEmpty() && preferred.contains(endpoint);
+                    ready.add(new Backend(address.get(), target, local, true, isPreferred, node));
                 } else if (conditions.path("serving").asBoolean()
                         && conditions.path("terminating").asBoolean()) {
-                    ending.add(new Backend(address.get(), target, local, false, false));
+                    ending.add(new Backend(address.get(), target, local, false, false, node));
                 }
             }
         }
@@ -230,6 +233,21 @@ public record ServicePort(
                 .map(Backend::address)
                 .distinct()
                 .count();
+    }
+
+    /**
+     * The backends of all nodes, with the node port of its machine in the place of each that is elsewhere. A packet that
+     * went to the pod itself would need the overlay's address as its source, and the pod would not see the node's.
+     *
+     * @param machines the addresses of the other nodes, by their names
+     */
+    List<Backend> backendsBehindNodePorts(Map<String, IpAddress> machines) {
+        return backends(false).stream()
+                .map(backend -> {
+                    IpAddress machine = machines.get(backend.node());
+                    return machine == null ? backend : new Backend(machine, outside.nodePort(), false);
+                })
+                .toList();
     }
 
     /** The backends that a client may reach: the preferred ones, else the ready ones, else those that terminate. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The content of a node's table for one Service, or for several. Maps find the backend of a packet, so the cost does
  * not depend on the number of Services: the first map has the number of backends, and a chain for that number, which
  * all Services share, selects one of them from the second map. So a change of a Service only changes elements. Only
- * rare features have their own chains: session affinity, and addresses with restricted clients.
+ * rare features have their own chains: session affinity, restricted clients, and a local policy for outside traffic.
  *
  * @param addresses elements {@code address . protocol . port} with their target chain
  * @param backends elements {@code address . protocol . port . number} with {@code address . port} of a backend
@@ -55,12 +55,14 @@ public record ServiceTable(
     static final String BALANCERS = "service_balancers";
     static final List<String> PROTOCOLS = List.of("sctp", "tcp", "udp");
     static final String POD_NETWORKS = "pod_networks";
+    static final String OWN_PODS = "own_pods";
 
     /** The bit of a packet's mark that means: the reply must return through this node. */
     static final String MARK = "0x4000";
 
     private static final String TABLE = "ip " + NftablesScript.NAME + " ";
     private static final String GOTO = "goto ";
+    private static final String MARKING = "meta mark set meta mark or " + MARK;
     private static final int ID_BYTES = 10;
 
     private ServiceTable() {
@@ -78,8 +80,13 @@ public record ServiceTable(
 
     /** The content for these ports. A port without backends is left out: its packets are rejected. */
     public static ServiceTable of(Collection<ServicePort> ports) {
+        return of(ports, Map.of());
+    }
+
+    /** @param machines the addresses of the other nodes, by their names */
+    public static ServiceTable of(Collection<ServicePort> ports, Map<String, IpAddress> machines) {
         ServiceTable table = new ServiceTable();
-        ports.forEach(table::add);
+        ports.forEach(port -> table.add(port, machines));
         return table;
     }
 
@@ -108,7 +115,7 @@ public record ServiceTable(
         return rest;
     }
 
-    private void add(ServicePort port) {
+    private void add(ServicePort port, Map<String, IpAddress> machines) {
         // The node that has such an address must not answer there itself.
         port.outside().balancers().forEach(address -> balancers.add(address.toString()));
         if (port.backends().isEmpty()) {
@@ -120,27 +127,65 @@ public record ServiceTable(
             addresses.put(key(port.clusterIp(), port), GOTO + choose("s_", port, id, port.clusterIp(), false, inside));
             remember(port, port.clusterIp(), port.port(), inside);
         }
-        addOutside(port, port.outside(), id, inside);
+        if (port.outside().nodePort() != 0) {
+            nodePorts.put(port.protocol() + " . " + port.outside().nodePort(), GOTO + atNodePort(port, id, machines));
+        }
+        addAddresses(port, port.outside(), id);
     }
 
-    private void addOutside(ServicePort port, Outside outside, String id, List<Backend> inside) {
+    /** The chain for packets to the node port. */
+    private String atNodePort(ServicePort port, String id, Map<String, IpAddress> machines) {
+        Outside outside = port.outside();
         List<Backend> backends = port.backends(outside.local());
-        if (outside.nodePort() != 0 && !backends.isEmpty()) {
-            String key = port.protocol() + " . " + outside.nodePort();
-            if (port.affinitySeconds() > 0) {
-                nodePorts.put(key, GOTO + sticky("n_" + id, port, id, !outside.local(), backends));
-            } else {
-                list(nodeBackends, key, backends);
-                nodePorts.put(key, GOTO + choice(true, !outside.local(), backends.size()));
-            }
-            remember(port, null, outside.nodePort(), backends);
+        remember(port, null, outside.nodePort(), backends);
+        String chain = "";
+        if (!backends.isEmpty() && port.affinitySeconds() > 0) {
+            chain = sticky("n_" + id, port, id, !outside.local(), backends);
+        } else if (!backends.isEmpty()) {
+            list(nodeBackends, port.protocol() + " . " + outside.nodePort(), backends);
+            chain = choice(true, !outside.local(), backends.size());
         }
+        if (!outside.local()) {
+            return chain;
+        }
+        List<Backend> ofNode = port.backendsBehindNodePorts(machines);
+        remember(port, null, outside.nodePort(), ofNode);
+        remember(port, null, outside.nodePort(), port.backends(false));
+        return locally(
+                "y_" + id, among("h_", port, id, ofNode), OWN_PODS, among("c_", port, id, port.backends(false)), chain);
+    }
+
+    /**
+     * The chain for a local policy. It concerns only clients outside: the node and its pods reach the backends of all nodes.
+     *
+     * @param pods the set of the addresses that count as pods
+     * @param forOthers empty if this node has no backend
+     */
+    private String locally(String name, String forNode, String pods, String forPods, String forOthers) {
+        chains.put(
+                name,
+                List.of(
+                        "fib saddr type local " + MARKING + " goto " + forNode,
+                        "ip saddr @" + pods + " goto " + forPods,
+                        forOthers.isEmpty() ? "drop" : GOTO + forOthers));
+        return name;
+    }
+
+    /** A Service's own chain that selects one of these backends. */
+    private String among(String prefix, ServicePort port, String id, List<Backend> backends) {
+        if (port.affinitySeconds() > 0) {
+            return sticky(prefix + id, port, id, false, backends);
+        }
+        chains.put(prefix + id, List.of(anyOf(port, backends)));
+        return prefix + id;
+    }
+
+    private void addAddresses(ServicePort port, Outside outside, String id) {
         for (IpAddress address : outside.addresses()) {
-            addresses.putIfAbsent(key(address, port), GOTO + fromOutside(port, id, address, inside, backends));
-            remember(port, address, port.port(), backends);
+            addresses.putIfAbsent(key(address, port), GOTO + fromOutside(port, id, address));
         }
         for (IpAddress address : outside.balancers()) {
-            String chain = fromOutside(port, id, address, inside, backends);
+            String chain = fromOutside(port, id, address);
             if (!outside.sources().isEmpty()) {
                 List<String> allowed = new ArrayList<>();
                 for (IpNetwork source : outside.sources()) {
@@ -153,24 +198,21 @@ public record ServiceTable(
                 chains.put(chain, allowed);
             }
             addresses.put(key(address, port), GOTO + chain);
-            remember(port, address, port.port(), backends);
         }
     }
 
     /** The chain for packets to an address that is not the cluster IP. */
-    private String fromOutside(
-            ServicePort port, String id, IpAddress address, List<Backend> inside, List<Backend> backends) {
+    private String fromOutside(ServicePort port, String id, IpAddress address) {
+        List<Backend> all = port.backends(false);
+        remember(port, address, port.port(), all);
         if (!port.outside().local()) {
-            return choose("m_", port, id, address, true, backends);
+            return choose("m_", port, id, address, true, all);
         }
-        // Pods need not go to the node with the address, and may use backends of all nodes.
-        List<String> rules = new ArrayList<>();
-        if (!inside.isEmpty()) {
-            rules.add("ip saddr @" + POD_NETWORKS + " " + anyOf(port, inside));
-        }
-        rules.add(backends.isEmpty() ? "drop" : GOTO + choose("o_", port, id, address, false, backends));
-        chains.put("x_" + id, rules);
-        return "x_" + id;
+        List<Backend> here = port.backends(true);
+        remember(port, address, port.port(), here);
+        String anywhere = among("c_", port, id, all);
+        String forOthers = here.isEmpty() ? "" : choose("o_", port, id, address, false, here);
+        return locally("x_" + id, anywhere, POD_NETWORKS, anywhere, forOthers);
     }
 
     /**
@@ -231,7 +273,7 @@ public record ServiceTable(
         List<String> rules = new ArrayList<>();
         List<String> first = new ArrayList<>();
         if (marked) {
-            rules.add("meta mark set meta mark or " + MARK);
+            rules.add(MARKING);
         }
         for (Backend backend : backends) {
             String own = id + "_" + id(backend.address() + ":" + backend.port());

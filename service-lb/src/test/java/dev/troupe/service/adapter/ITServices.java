@@ -270,6 +270,39 @@ class ITServices {
         assertThat(backends(ask(this.outside, "192.0.2.9", 80, 2))).containsExactly("10.89.1.2");
     }
 
+    /** The only backend is one of the node {@code other}, which is the outside host. */
+    private void balanceElsewhere(int affinitySeconds, Map<String, IpAddress> machines) {
+        Outside local = new Outside(NODE_PORT, true, List.of(), List.of(IpAddress.parse(BALANCER)), List.of());
+        Backend backend = new Backend(IpAddress.parse("10.89.1.2"), 8080, false, true, false, "other");
+        ServicePort port = new ServicePort(
+                "default/web", "tcp", IpAddress.parse(CLUSTER_IP), 80, true, local, affinitySeconds, List.of(backend));
+        packets.balance(Map.of("default/web", ServiceTable.of(List.of(port), machines)))
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    void withALocalPolicyTheNodeAndItsPodsReachBackendsOfOtherNodes() throws Exception {
+        HostProgram.run("ip", "-n", node, "addr", "add", BALANCER + "/32", "dev", "lo");
+        balanceElsewhere(0, Map.of());
+        assertThat(ask(client, "192.0.2.1", NODE_PORT, 1)).containsOnlyKeys("10.89.1.2 10.89.1.100");
+        assertThat(ask(node, "192.0.2.1", NODE_PORT, 1)).containsOnlyKeys("10.89.1.2 10.89.1.1");
+        balanceElsewhere(600, Map.of("other", IpAddress.parse("192.0.2.2")));
+        assertThat(ask(client, BALANCER, 80, 1)).containsOnlyKeys("10.89.1.2 10.89.1.100");
+        assertThat(ask(node, BALANCER, 80, 1)).containsOnlyKeys("10.89.1.2 10.89.1.1");
+
+        Process other = java(outside, "serve", Integer.toString(NODE_PORT), "192.0.2.2");
+        try {
+            await().until(() -> HostProgram.run("ip", "netns", "exec", outside, "busybox", "netstat", "-tln")
+                    .contains("192.0.2.2:" + NODE_PORT));
+            assertThat(ask(node, "192.0.2.1", NODE_PORT, 1))
+                    .as("through the other node's port, so that the node keeps its address")
+                    .containsOnlyKeys("192.0.2.2 192.0.2.1");
+        } finally {
+            other.destroyForcibly();
+        }
+    }
+
     @Test
     void aUdpClientThatGoesOnSendingFindsTheNextBackend() throws Exception {
         Outside none = new Outside(0, false, List.of(), List.of(), List.of());

@@ -25,7 +25,9 @@ class NftablesScriptTest {
         assertThat(script)
                 .startsWith("table ip troupe {\n}\ndelete table ip troupe\n")
                 .contains("ip saddr 10.244.1.0/24 ip daddr != { 10.244.0.0/16, 224.0.0.0/4 } masquerade")
-                .doesNotContain("10.244.1.0/24 }", "tcp . ");
+                .containsPattern("set own_pods \\{[^}]*10.244.1.0/24 }")
+                .containsOnlyOnce("10.244.1.0/24 }")
+                .doesNotContain("tcp . ");
     }
 
     @Test

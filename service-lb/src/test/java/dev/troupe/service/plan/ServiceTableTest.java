@@ -170,10 +170,14 @@ class ServiceTableTest {
                 "\"externalTrafficPolicy\": \"Local\", \"internalTrafficPolicy\": \"Local\",",
                 endpoint("10.17.1.2", "node-1", READY),
                 endpoint("10.17.2.3", "node-2", READY));
-        assertThat(table.toString()).doesNotContain("10.17.2.3", "marked=true");
+        assertThat(table.toString()).doesNotContain("marked=true");
+        assertThat(table.backends().values()).containsExactly("10.17.1.2 . 8080");
+        assertThat(table.nodeBackends().values()).containsExactly("10.17.1.2 . 8080");
         assertThat(table.nodePorts()).hasSize(1);
         ServiceTable elsewhere = table("\"externalTrafficPolicy\": \"Local\",", endpoint("10.17.2.3", "node-2", READY));
-        assertThat(elsewhere.nodePorts()).isEmpty();
+        assertThat(elsewhere.chains().get(chain(elsewhere.nodePorts(), "tcp . 30080")))
+                .last()
+                .isEqualTo("drop");
         assertThat(elsewhere.addresses()).hasSize(1);
     }
 
@@ -263,14 +267,14 @@ class ServiceTableTest {
         ServiceTable table = table(
                 balanced("web", "\"externalTrafficPolicy\": \"Local\","),
                 slice("web", endpoint("10.17.2.3", "node-2", READY)));
-        assertThat(table.nodePorts()).isEmpty();
+        assertThat(table.nodeBackends()).isEmpty();
         List<String> rules =
                 Objects.requireNonNull(table.chains().get(chain(table.addresses(), "10.0.0.240 . tcp . 80")));
-        assertThat(rules).hasSize(2).last().isEqualTo("drop");
-        assertThat(rules)
-                .first()
+        assertThat(rules).hasSize(3).last().isEqualTo("drop");
+        assertThat(rules.get(1)).startsWith("ip saddr @pod_networks goto ");
+        assertThat(table.chains().get(rules.get(1).replaceFirst(".* ", "")))
+                .singleElement()
                 .asString()
-                .startsWith("ip saddr @pod_networks ")
                 .contains("10.17.2.3 . 8080");
     }
 
