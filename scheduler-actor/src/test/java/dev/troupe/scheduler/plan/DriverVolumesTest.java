@@ -85,6 +85,8 @@ class DriverVolumesTest {
             {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "disk.example.com"},
              "spec": {"storageCapacity": true}}""");
         assertThat(passes(new VolumeBinding(), pod)).as("no space reported").isFalse();
+        assertThat(new VolumeBinding().prepare(pod, nodes).reasons(pod, nodes, 0))
+                .containsExactly("node(s) did not have enough free storage");
         String capacity = """
             {"apiVersion": "storage.k8s.io/v1", "kind": "CSIStorageCapacity", "metadata": {"namespace": "default",
              "name": "%s"}, "storageClassName": "fast", "capacity": "%s", "nodeTopology": {"matchLabels": {"rack": "%s"}}}""";

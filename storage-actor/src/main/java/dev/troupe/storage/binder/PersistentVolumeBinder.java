@@ -234,7 +234,8 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
                     "FailedBinding",
                     "volume \"" + volume.name() + "\" already bound to a different claim.");
         }
-        String obstacle = claim.satisfies(volume);
+        // If both name each other, whoever may write volumes has agreed to their differences.
+        String obstacle = volume.isFor(claim) ? "" : claim.satisfies(volume);
         return obstacle.isEmpty()
                 ? bind(claim, volume)
                 : writer.pending(

@@ -86,6 +86,15 @@ class PersistentVolumeBinderTest {
         assertThat(VolumeHolder.of(now(volume))).contains(VolumeHolder.NOBODY);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", \"volumeName\": \"kept\""})
+    void aReservedVolumeMayHaveAnotherClass(String named) {
+        create(volume("kept", "1Gi", ", \"claimRef\": {\"namespace\": \"default\", \"name\": \"data\"}"));
+        ResourceKey claim = create(claim("data", "1Gi", ", \"storageClassName\": \"fast\"" + named));
+        awaitPhase(claim, "Bound");
+        assertThat(now(claim).at("/spec/volumeName").asText()).isEqualTo("kept");
+    }
+
     @Test
     void aClaimGetsTheSmallestVolumeThatIsSufficient() {
         ResourceKey large = create(volume("large", "10Gi", ""));

@@ -19,6 +19,7 @@ import java.util.Set;
 public final class VolumeBinding implements Filter {
     private static final List<String> OTHER_NODE = List.of("node(s) didn't match PersistentVolume's node affinity");
     private static final List<String> NO_VOLUME = List.of("node(s) didn't find available persistent volumes to bind");
+    private static final List<String> NO_SPACE = List.of("node(s) did not have enough free storage");
     private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     private final String obstacle;
@@ -96,7 +97,9 @@ public final class VolumeBinding implements Filter {
 
     @Override
     public boolean passes(PodInfo pod, NodeTable nodes, int place) {
-        return obstacle.isEmpty() && isInReach(nodes, place) && canBind(nodes, place);
+        return obstacle.isEmpty()
+                && isInReach(nodes, place)
+                && bindingObstacle(nodes, place).isEmpty();
     }
 
     private boolean isInReach(NodeTable nodes, int place) {
@@ -108,31 +111,36 @@ public final class VolumeBinding implements Filter {
         return true;
     }
 
-    private boolean canBind(NodeTable nodes, int place) {
+    /** Why a waiting claim can get no volume on this node; empty if all can. */
+    private List<String> bindingObstacle(NodeTable nodes, int place) {
         if (waiting.isEmpty()) {
-            return true;
+            return List.of();
         }
         Set<String> taken = new HashSet<>();
         for (int i = 0; i < waiting.size(); i++) {
             Claim claim = waiting.get(i);
-            boolean elsewhere =
-                    !claim.selectedNode().isEmpty() && !claim.selectedNode().equals(nodes.name(place));
-            if (elsewhere || !(isProvisioned(claim, nodes, place) || takeVolume(claim, nodes, place, taken))) {
-                return false;
+            if (!claim.selectedNode().isEmpty() && !claim.selectedNode().equals(nodes.name(place))) {
+                return NO_VOLUME;
+            }
+            List<String> why = provisioningObstacle(claim, nodes, place);
+            if (!why.isEmpty() && !takeVolume(claim, nodes, place, taken)) {
+                return why;
             }
         }
-        return true;
+        return List.of();
     }
 
-    private static boolean isProvisioned(Claim claim, NodeTable nodes, int place) {
+    private static List<String> provisioningObstacle(Claim claim, NodeTable nodes, int place) {
         StorageClass storageClass = nodes.volumes().classOf(claim);
-        return storageClass != null
-                && !storageClass.provisioner().equals(NO_PROVISIONER)
-                && storageClass.allows(nodes.labels(place))
-                && nodes.volumes()
-                        .drivers()
-                        .hasSpace(
-                                storageClass.provisioner(), storageClass.name(), claim.request(), nodes.labels(place));
+        if (storageClass == null
+                || storageClass.provisioner().equals(NO_PROVISIONER)
+                || !storageClass.allows(nodes.labels(place))) {
+            return NO_VOLUME;
+        }
+        boolean hasSpace = nodes.volumes()
+                .drivers()
+                .hasSpace(storageClass.provisioner(), storageClass.name(), claim.request(), nodes.labels(place));
+        return hasSpace ? List.of() : NO_SPACE;
     }
 
     /** Whether an existing volume is left for the claim. Adds it to those that the pod's other claims cannot get. */
@@ -148,7 +156,10 @@ public final class VolumeBinding implements Filter {
 
     @Override
     public List<String> reasons(PodInfo pod, NodeTable nodes, int place) {
-        return isInReach(nodes, place) ? NO_VOLUME : OTHER_NODE;
+        if (!obstacle.isEmpty()) {
+            return NO_VOLUME;
+        }
+        return isInReach(nodes, place) ? bindingObstacle(nodes, place) : OTHER_NODE;
     }
 
     @Override

@@ -67,7 +67,7 @@ public record Claim(
     }
 
     /**
-     * The volume for this claim: one that is reserved for it, or else the smallest one that is sufficient.
+     * The volume for this claim: one of any class that is reserved for it, or else the smallest one that is sufficient.
      *
      * @param waits whether only reserved volumes count, because the scheduler has not selected a node yet
      * @param nodeLabels the labels of the selected node; null for any node
@@ -78,7 +78,7 @@ public record Claim(
                 .filter(volume -> nodeLabels == null || volume.isUsableOn(selectedNode, nodeLabels))
                 .toList();
         Optional<Volume> reserved = usable.stream()
-                .filter(volume -> volume.isFor(this) && satisfies(volume).isEmpty())
+                .filter(volume -> volume.isFor(this) && mismatch(volume).isEmpty())
                 .findFirst();
         return reserved.isPresent() || waits
                 ? reserved
@@ -93,11 +93,14 @@ public record Claim(
 
     /** Why the volume is not sufficient; empty if it is. */
     public String satisfies(Volume volume) {
+        boolean isLargeEnough = volume.capacity().compareTo(request) >= 0;
+        return isLargeEnough && !volume.className().equals(className("")) ? "storageClassName does not match" : mismatch(volume);
+    }
+
+    /** As {@link #satisfies}, whatever its class is. */
+    private String mismatch(Volume volume) {
         if (volume.capacity().compareTo(request) < 0) {
             return "requested PV is too small";
-        }
-        if (!volume.className().equals(className(""))) {
-            return "storageClassName does not match";
         }
         if (!volume.attributesClass().equals(attributesClass)) {
             return "volumeAttributesClassName does not match";
