@@ -86,6 +86,7 @@ class ITMachines {
         assertThat(first.run(Machine.TROUPE, "image", "load", "--all", IMAGES))
                 .contains("m1: docker.io/library/" + IMAGE, "m2: docker.io/library/" + IMAGE);
         runsPods(first, admin, "m1", "m2");
+        showsKubeletPaths(second);
 
         shutDownInOrder(first, second, admin);
         first.cutPower();
@@ -93,6 +94,15 @@ class ITMachines {
 
         awaitNodes(first, admin, "m1", "m2");
         runsPods(first, admin, "m1", "m2");
+        showsKubeletPaths(first);
+    }
+
+    /** Programs on the host find the node's folders. */
+    private static void showsKubeletPaths(Machine machine) {
+        assertThat(machine.run("ls", "/var/lib/kubelet/")).contains("plugins_registry");
+        assertThat(machine.run("grep", " /var/log/", "/proc/mounts"))
+                .containsOnlyOnce(" /var/log/pods ")
+                .containsOnlyOnce(" /var/log/containers ");
     }
 
     /** A worker alone; then the only control node; then the worker, whose control node is away. */

@@ -6,6 +6,8 @@ import dev.troupe.host.file.KubeletLink;
 import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.node.csi.DriverObjects;
 import dev.troupe.node.csi.PluginRegistry;
+import dev.troupe.node.log.LogMountPoints;
+import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -55,33 +57,30 @@ final class Volumes {
 
     /**
      * Creates the manager of the volumes, and lets it look after local volumes while the node runs.
-     *
-     * @param state the agent's state folder
      */
     static VolumeManager start(
             ActorSystem<?> system,
             NodeConfig node,
-            Path state,
+            PodPaths folders,
             ImageMounts images,
             ObjectClient objects,
             ChangeFeed feed,
             EventRecorder events,
             InstantSource clock,
             Executor blocking) {
+        Path state = folders.state();
         VolumeLookup lookup = new VolumeLookup(objects, feed, events, clock, () -> allocatable(node, feed));
         HostStorage host = LinuxStorage.create();
         Executor threads = threads();
         KubeletPaths paths =
                 new KubeletPaths(state.resolve("kubelet"), node.run().resolve("kubelet"));
-        DriverObjects published = new DriverObjects(node.name(), objects, clock);
-        PluginRegistry drivers = new PluginRegistry(paths, registered -> {
-            if (!registered.isEmpty() && node.run().equals(RUN_FOLDER_OF_MACHINE)) {
-                KubeletLink.to(state).create();
-            }
-            published.publish(registered);
-        });
+        PluginRegistry drivers = new PluginRegistry(paths, new DriverObjects(node.name(), objects, clock));
         if (node.runtime().equals("containerd")) {
             openForDrivers(paths, host.mounts());
+            if (node.run().equals(RUN_FOLDER_OF_MACHINE)) {
+                KubeletLink.to(state).create();
+                new LogMountPoints(state).show(folders.logs(), (source, target) -> bind(host.mounts(), source, target));
+            }
             every(system, REGISTRATION, blocking, drivers::look);
         }
         CsiVolumes csi = new CsiVolumes(node.name(), paths, drivers, lookup, host.mounts());
@@ -123,6 +122,12 @@ final class Volumes {
             Files.createSymbolicLink(paths.link(), paths.folder());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot prepare the folder of CSI drivers: " + Failures.text(e), e);
+        }
+    }
+
+    private static void bind(Mounts mounts, Path source, Path target) throws IOException {
+        try (Mounts.OpenFile open = mounts.open(source.toRealPath())) {
+            mounts.bind(open, target);
         }
     }
 

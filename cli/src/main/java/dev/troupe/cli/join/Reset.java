@@ -12,6 +12,7 @@ import dev.troupe.server.ShutdownSocket;
 import dev.troupe.server.dns.StandInProcess;
 import dev.troupe.server.network.HostNetwork;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +87,12 @@ public final class Reset {
         }
         LinuxStorage.release(layout.pods());
         KubeletLink.to(layout.pods()).remove();
-        new LogMountPoints(layout.pods()).release();
+        LogMountPoints onHost = new LogMountPoints(layout.pods());
+        if (Files.exists(containerd) && Files.exists(layout.nodeConf())) {
+            Path logs = Path.of(NodeFile.settings(layout.nodeConf()).getString("troupe.node.log-directory"));
+            onHost.hide(logs, new LinuxMounts()::unmount);
+        }
+        onHost.release();
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
         if (Files.exists(containerd)) {
             ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the links that collectors find in {@code /var/log/containers}. They lead to {@code /var/log/pods}, so only pods
- * can follow them. A failure is logged and fails no pod: the next {@link #update} tries again. Every method blocks.
+ * Keeps the links that collectors find in {@code /var/log/containers}. They lead to {@code /var/log/pods}, which is the
+ * node's folder in pods, but not on every host. A failure is logged and fails no pod: the next {@link #update} tries again. Every method blocks.
  */
 public final class LogLinks {
     private static final Logger LOG = LoggerFactory.getLogger(LogLinks.class);

@@ -2,6 +2,7 @@ package dev.troupe.node.log;
 
 import dev.troupe.api.Failures;
 import dev.troupe.node.plan.config.CollectorPaths;
+import dev.troupe.node.plan.config.PodPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
@@ -9,7 +10,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,9 +26,21 @@ import org.slf4j.LoggerFactory;
 public final class LogMountPoints {
     private static final Logger LOG = LoggerFactory.getLogger(LogMountPoints.class);
     private static final String MARK = ".troupe-";
+    private static final List<Path> BOTH = List.of(CollectorPaths.PODS, CollectorPaths.CONTAINERS);
 
     private final Path hostLogs;
+    private final Path state;
     private final String mark;
+
+    /** Mounts a folder at another path too. */
+    public interface Binder {
+        void bind(Path source, Path target) throws IOException;
+    }
+
+    /** Removes a mount. */
+    public interface Unmounter {
+        void unmount(Path target) throws IOException;
+    }
 
     /** @param state the agent's state folder, which identifies the node */
     public LogMountPoints(Path state) {
@@ -33,6 +49,7 @@ public final class LogMountPoints {
 
     LogMountPoints(Path hostLogs, Path state) {
         this.hostLogs = hostLogs;
+        this.state = state;
         this.mark = MARK
                 + UUID.nameUUIDFromBytes(
                         state.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8));
@@ -52,6 +69,51 @@ public final class LogMountPoints {
         } catch (IOException e) {
             LOG.warn("a container does not get this node's logs at {}: {}", folder, Failures.text(e));
             return false;
+        }
+    }
+
+    /**
+     * Mounts the node's folders on the host itself, for the programs there. Only one node of a machine may do so. Folders
+     * that Troupe has not created stay as they are. A failure is logged, because no pod needs these mounts.
+     *
+     * @param logs the folder of the containers' logs
+     */
+    public void show(Path logs, Binder binder) {
+        CollectorPaths own = new CollectorPaths(new PodPaths(state, logs));
+        for (Path path : BOTH) {
+            Path folder = onHost(path);
+            try {
+                Path source = Files.createDirectories(own.real(path));
+                if (!claim(path) || Files.isSameFile(folder, source)) {
+                    continue;
+                }
+                if (Files.exists(folder.resolve(mark))) {
+                    // The folders above the source no longer keep the machine's other users out.
+                    Set<PosixFilePermission> mode = Files.getPosixFilePermissions(source);
+                    mode.retainAll(PosixFilePermissions.fromString("rwxr-x---"));
+                    Files.setPosixFilePermissions(source, mode);
+                    binder.bind(source, folder);
+                } else {
+                    LOG.info("{} belongs to another program: on the host, this node's logs are in {}", folder, source);
+                }
+            } catch (IOException e) {
+                LOG.warn("programs on the host do not find this node's logs at {}: {}", folder, Failures.text(e));
+            }
+        }
+    }
+
+    /** Undoes the mounts of {@link #show}, and no others. */
+    public void hide(Path logs, Unmounter unmounter) throws IOException {
+        CollectorPaths own = new CollectorPaths(new PodPaths(state, logs));
+        for (Path path : BOTH) {
+            Path folder = onHost(path);
+            Path source = own.real(path);
+            if (Files.exists(folder)
+                    && Files.exists(source)
+                    && Files.isSameFile(folder, source)
+                    && !folder.toRealPath().equals(source.toRealPath())) {
+                unmounter.unmount(folder);
+            }
         }
     }
 
@@ -76,7 +138,7 @@ public final class LogMountPoints {
 
     /** Undoes {@link #claim}, when the node's containers have stopped. */
     public void release() throws IOException {
-        for (Path path : List.of(CollectorPaths.PODS, CollectorPaths.CONTAINERS)) {
+        for (Path path : BOTH) {
             Path folder = onHost(path);
             if (Files.exists(folder.resolve(mark))) {
                 Files.delete(folder.resolve(mark));

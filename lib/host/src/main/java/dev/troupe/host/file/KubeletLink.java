@@ -27,7 +27,7 @@ public record KubeletLink(Path link, Path folder) {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "CSI drivers that mount outside of their container cannot work: cannot make {} a link to {}: {}",
+                    "cannot make {} a link to {}, which CSI drivers need that mount outside of their container: {}",
                     link,
                     folder,
                     Failures.text(e));
