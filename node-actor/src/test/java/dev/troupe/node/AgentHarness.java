@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -280,6 +281,7 @@ final class AgentHarness implements AutoCloseable {
     static final class FakeVolumes implements VolumeManager {
         final Set<String> mounted = ConcurrentHashMap.newKeySet();
         volatile String failure = "";
+        volatile Function<String, VolumeFailure> kind = VolumeFailure::new;
         volatile List<String> inUse = List.of();
         volatile Runnable reporter = () -> {};
 
@@ -296,7 +298,7 @@ final class AgentHarness implements AutoCloseable {
         @Override
         public CompletionStage<Map<String, Path>> mount(Pod pod) {
             if (!failure.isEmpty()) {
-                return CompletableFuture.failedFuture(new VolumeFailure(failure));
+                return CompletableFuture.failedFuture(kind.apply(failure));
             }
             mounted.add(pod.getMetadata().getUid());
             Map<String, Path> paths = new HashMap<>();

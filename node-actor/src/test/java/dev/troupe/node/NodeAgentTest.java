@@ -103,6 +103,23 @@ class NodeAgentTest {
     }
 
     @Test
+    void aNewImageEndsTheDelayOfACrashLoop() throws Exception {
+        start(new Behaviour() {
+            @Override
+            public Fate fate(ContainerConfig container) {
+                return container.attempt() < 2
+                        ? new Fate.Exits(Duration.ofSeconds(1), 3)
+                        : Behaviour.super.fate(container);
+            }
+        });
+        ResourceKey key = agent.cluster.create(agent.pod("crash")).key();
+        agent.awaitPhase("crash", "Running");
+        agent.passTimeUntil(Duration.ofSeconds(10), () -> waiting("crash").equals("CrashLoopBackOff"));
+        agent.cluster.edit(key, tree -> tree.withObject("/spec/containers/0").put("image", "mended:1"));
+        await().until(() -> agent.container("crash").path("restartCount").asInt() == 2);
+    }
+
+    @Test
     void restartsCrashingContainerWithGrowingDelay() throws Exception {
         start(new Behaviour() {
             @Override

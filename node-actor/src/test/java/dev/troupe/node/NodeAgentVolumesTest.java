@@ -8,7 +8,11 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.node.adapter.simulated.Behaviour;
+import dev.troupe.node.plan.Pods;
+import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.testkit.PodBuilder;
+import io.fabric8.kubernetes.api.model.EphemeralContainer;
+import io.fabric8.kubernetes.api.model.EphemeralContainerBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +49,28 @@ class NodeAgentVolumesTest {
     @AfterEach
     void close() {
         agent.close();
+    }
+
+    @Test
+    void anEphemeralContainerGetsItsBlockDevices() {
+        EphemeralContainer debugger = new EphemeralContainerBuilder()
+                .addNewVolumeDevice("/dev/disk", "v")
+                .build();
+        assertThat(Pods.asContainer(debugger).getVolumeDevices())
+                .isEqualTo(debugger.getVolumeDevices())
+                .hasSize(1);
+    }
+
+    @Test
+    void onlyANewPodFailsIfTheNodeHasTooManyVolumes() {
+        agent.volumes.kind = VolumeManager.AttachLimitExceeded::new;
+        agent.volumes.failure = "no slot";
+        agent.cluster.remove(settings);
+        await().until(() -> agent.events.messages("FailedMount").contains("no slot"));
+        agent.cluster.create(agent.pod("late"));
+        agent.awaitPhase("late", "Failed");
+        assertThat(agent.status("late").path("reason").asText()).isEqualTo("VolumeAttachmentLimitExceeded");
+        assertThat(agent.status("web").path("phase").asText()).isEqualTo("Running");
     }
 
     @Test

@@ -182,6 +182,22 @@ final class LocalVolumeStore {
         }
     }
 
+    /**
+     * Makes the file system on a device of the node as large as the device.
+     *
+     * @return false if it is not mounted
+     */
+    boolean growDevice(VolumeSpec.NodePath volume) throws IOException {
+        try (Held _ = hold(volume.volume())) {
+            Path folder = folders.resolve(volume.volume());
+            boolean isMounted = mounts.below(folder).contains(folder);
+            if (isMounted) {
+                files.growMounted(volume.path(), folder);
+            }
+            return isMounted;
+        }
+    }
+
     private void resizeDevice(Path image, long bytes) throws IOException {
         if (Files.size(image) < bytes) {
             files.resize(image, bytes);

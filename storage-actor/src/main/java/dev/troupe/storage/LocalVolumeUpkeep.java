@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
+import dev.troupe.storage.plan.ClaimResize;
 import dev.troupe.storage.plan.PersistentVolumeSource;
 import dev.troupe.storage.plan.VolumeSpec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,7 @@ final class LocalVolumeUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(LocalVolumeUpkeep.class);
 
     private final LocalVolumeStore store;
+    private final VolumeUsers users;
     private final VolumeLookup objects;
     private final String node;
     private final Map<String, String> told = new ConcurrentHashMap<>();
@@ -30,7 +34,11 @@ final class LocalVolumeUpkeep {
     /** The sizes that the claims are known to have. They spare a request for each volume. */
     private final Map<String, String> sizes = new ConcurrentHashMap<>();
 
-    LocalVolumeUpkeep(LocalVolumeStore store, VolumeLookup objects, String node) {
+    /** The used volumes that are known not to have the type {@code local}. They spare a request too. */
+    private final Set<String> otherTypes = ConcurrentHashMap.newKeySet();
+
+    LocalVolumeUpkeep(LocalVolumeStore store, VolumeUsers users, VolumeLookup objects, String node) {
+        this.users = users;
         this.node = node;
         this.store = store;
         this.objects = objects;
@@ -47,7 +55,11 @@ final class LocalVolumeUpkeep {
             if (!annotations.isEmpty() && !own.isMissingNode()) {
                 objects.annotateNode(node, annotations);
             }
-        } catch (IOException | CompletionException e) {
+            Set<String> used = users.volumes();
+            otherTypes.retainAll(used);
+            sizes.keySet().retainAll(used);
+            used.stream().filter(name -> !otherTypes.contains(name)).forEach(this::followDevice);
+        } catch (IOException | UncheckedIOException | CompletionException e) {
             LOG.warn("cannot list the volumes of this node: {}", Failures.text(e));
         }
     }
@@ -77,11 +89,43 @@ final class LocalVolumeUpkeep {
             if (!cause.equals(told.put(name, cause))) {
                 LOG.warn("cannot delete or resize volume {}: {}", name, cause);
                 if (claim != null) {
-                    String message = "NodeExpandVolume failed for volume \"" + name + "\" : " + cause;
-                    objects.tell(claim, "Warning", "VolumeResizeFailed", message);
+                    tellFailure(name, claim, cause);
                 }
             }
         }
+    }
+
+    /** Completes the expansion of a volume of the type {@code local}, whose device or folder somebody else has enlarged. */
+    private void followDevice(String name) {
+        JsonNode claim = null;
+        try {
+            JsonNode volume = objects.volume(name);
+            if (volume == null || !volume.path("spec").has("local")) {
+                otherTypes.add(name);
+                return;
+            }
+            claim = claimToEnlarge(name, volume);
+            if (claim != null
+                    && ClaimResize.awaitsNode(claim)
+                    && (!(PersistentVolumeSource.find(name, volume) instanceof VolumeSpec.NodePath place)
+                            || !HostPathVolumes.isBlockDevice(place.path())
+                            || store.growDevice(place))) {
+                enlarged(name, volume, claim);
+            }
+        } catch (IOException | VolumeFailure | CompletionException e) {
+            LOG.warn("cannot enlarge volume {}: {}", name, Failures.text(e));
+            if (claim != null) {
+                tellFailure(name, claim, Failures.text(e));
+            }
+        }
+    }
+
+    private void tellFailure(String name, JsonNode claim, String cause) {
+        objects.tell(
+                claim,
+                "Warning",
+                "VolumeResizeFailed",
+                "NodeExpandVolume failed for volume \"" + name + "\" : " + cause);
     }
 
     /** The claim of a used volume, which this node may read, if it does not have the volume's size yet; null otherwise. */

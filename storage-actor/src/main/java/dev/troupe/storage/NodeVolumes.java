@@ -76,7 +76,7 @@ public final class NodeVolumes implements VolumeManager {
         this.parts = new VolumeParts(pods, mounts);
         this.users = new VolumeUsers(pods);
         this.local = new LocalVolumeStore(state, host, users);
-        this.upkeep = new LocalVolumeUpkeep(local, objects, csi.node());
+        this.upkeep = new LocalVolumeUpkeep(local, users, objects, csi.node());
         this.csi = csi;
         this.objects = objects;
         this.blocking = blocking;
@@ -114,10 +114,12 @@ public final class NodeVolumes implements VolumeManager {
     }
 
     private static VolumeFailure failure(List<VolumeTasks.Result> results) {
-        return new VolumeFailure(results.stream()
+        String troubles = results.stream()
                 .map(VolumeTasks.Result::trouble)
                 .filter(trouble -> !trouble.isEmpty())
-                .collect(Collectors.joining("; ")));
+                .collect(Collectors.joining("; "));
+        boolean isOverLimit = results.stream().anyMatch(VolumeTasks.Result::isOverLimit);
+        return isOverLimit ? new AttachLimitExceeded(troubles) : new VolumeFailure(troubles);
     }
 
     private CompletableFuture<List<VolumeTasks.Result>> mountEach(Pod pod) {
@@ -171,7 +173,8 @@ public final class NodeVolumes implements VolumeManager {
             case VolumeSpec.NodePath asked ->
                 HostPathVolumes.isBlockDevice(asked.path())
                         ? local.openDevice(asked)
-                        : hostPath(new VolumeSpec.HostPlace(asked.name(), asked.path(), "Directory"));
+                        : hostPath(new VolumeSpec.HostPlace(asked.name(), asked.path(), "Directory"))
+                                .toRealPath();
             case VolumeSpec.Csi ofDriver -> csi.mount(ofDriver, pod, group);
             case VolumeSpec.LocalVolume volumeOfNode -> local.open(volumeOfNode);
             case VolumeSpec.Claimed claimed -> {
@@ -326,7 +329,7 @@ public final class NodeVolumes implements VolumeManager {
         if (upkeeping.tryLock()) { // an earlier run may still wait for a driver
             try {
                 upkeep.run();
-                csi.expand();
+                csi.lookAfterVolumes();
             } finally {
                 upkeeping.unlock();
             }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -104,6 +105,26 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
                 .valueStream()
                 .filter(condition -> !Json.text(condition, "type").contains("Resiz"))
                 .forEach(conditions::add);
+        patchStatus(claim, patch);
+    }
+
+    @Override
+    public void expanding(JsonNode claim, String state, String error) {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata")
+                .put("resourceVersion", claim.at("/metadata/resourceVersion").asText());
+        ObjectNode status = patch.putObject("status");
+        status.putObject("allocatedResourceStatuses").put("storage", state);
+        if (!error.isEmpty()) {
+            ArrayNode conditions = Conditions.copy(claim.at("/status/conditions"));
+            Conditions.set(conditions, "NodeResizeError", "True", clock.instant())
+                    .put("message", error);
+            status.set("conditions", conditions);
+        }
+        patchStatus(claim, patch);
+    }
+
+    private void patchStatus(JsonNode claim, ObjectNode patch) {
         WriteRequest.Patch write = new WriteRequest.Patch(
                 claimKey(claim.path("metadata")),
                 "status",

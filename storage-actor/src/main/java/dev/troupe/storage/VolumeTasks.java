@@ -1,6 +1,7 @@
 package dev.troupe.storage;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.volume.VolumeManager.AttachLimitExceeded;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.storage.plan.VolumePlan;
 import java.io.IOException;
@@ -37,8 +38,13 @@ final class VolumeTasks {
     /**
      * @param path null if containers cannot use the volume
      * @param trouble why it is not mounted or not up to date, for the event FailedMount; empty if all is well
+     * @param isOverLimit whether the machine cannot take the volume
      */
-    record Result(String volume, @Nullable Path path, String trouble) {}
+    record Result(String volume, @Nullable Path path, String trouble, boolean isOverLimit) {
+        Result(String volume, @Nullable Path path, String trouble) {
+            this(volume, path, trouble, false);
+        }
+    }
 
     /** @param updateLimit how long callers wait for work on a mounted volume. The work itself goes on */
     VolumeTasks(Executor blocking, Duration updateLimit) {
@@ -59,7 +65,11 @@ final class VolumeTasks {
         volumes.put(key, task);
         CompletableFuture<Result> result = task.handle((path, failure) -> failure == null
                 ? new Result(volume, path, "")
-                : new Result(volume, mounted.get().orElse(null), Failures.text(failure)));
+                : new Result(
+                        volume,
+                        mounted.get().orElse(null),
+                        Failures.text(failure),
+                        Failures.cause(failure) instanceof AttachLimitExceeded));
         Runnable stopWaiting = () -> {
             if (!result.isDone()) {
                 String trouble = Failures.text(VolumePlan.failure(volume, "the volume's update has not ended yet"));

@@ -7,6 +7,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,19 @@ final class VolumeUsers {
             return present.map(pod -> pod.getFileName().toString())
                     .anyMatch(uid -> !uid.equals(podUid) && Files.exists(mark(uid, volume)));
         }
+    }
+
+    /** The volumes of all pods. */
+    Set<String> volumes() throws IOException {
+        Set<String> used = new TreeSet<>();
+        if (Files.isDirectory(pods)) {
+            try (Stream<Path> present = Files.list(pods)) {
+                for (Path pod : present.toList()) {
+                    used.addAll(volumes(pod.getFileName().toString()));
+                }
+            }
+        }
+        return used;
     }
 
     /** The volumes of a pod. */

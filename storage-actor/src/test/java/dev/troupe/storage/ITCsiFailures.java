@@ -9,6 +9,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiVolume;
 import dev.troupe.storage.adapter.LinuxMounts;
@@ -42,8 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ITCsiFailures {
     private static final String NAME = "disk.example.com";
     private static final ResourceKey DRIVER = ResourceKey.clusterScoped(Resources.CSI_DRIVERS, NAME);
-    private static final IOException REFUSED = new CsiDriver.Refusal("refused", false);
-    private static final IOException UNKNOWN = new CsiDriver.Refusal("no such volume", true);
+    private static final IOException REFUSED = new CsiDriver.Refusal("refused", CsiDriver.Refusal.Kind.OTHER);
+    private static final IOException UNKNOWN =
+            new CsiDriver.Refusal("no such volume", CsiDriver.Refusal.Kind.UNKNOWN_VOLUME);
     private static final IOException TIMEOUT = new IOException("deadline exceeded");
     private static final Pod POD = Json.as(Json.read("""
         {"metadata": {"name": "web", "namespace": "default", "uid": "u"}, "spec": {"containers": [],
@@ -170,6 +172,48 @@ class ITCsiFailures {
         driver = Optional.empty();
         unmount();
         assertThat(calls).containsExactly("stage");
+    }
+
+    @Test
+    void aVolumeThatExceedsAChangingLimitOfTheNodeEndsItsPod() {
+        ResourceKey settings = ResourceKey.clusterScoped(Resources.CSI_DRIVERS, "disk.example.com");
+        cluster.edit(settings, tree -> tree.withObject("/spec").put("attachRequired", true));
+        cluster.create(
+                (ObjectNode) Json.read("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "%s"},
+             "spec": {"attacher": "disk.example.com", "nodeName": "n1", "source": {"persistentVolumeName": "pv"}},
+             "status": {"attached": false, "attachError": {"errorCode": 8, "message": "no slot"}}}""".formatted(CsiVolumeSource.attachment("vol-1", "disk.example.com", "n1"))));
+        assertThatThrownBy(this::mount).hasCauseExactlyInstanceOf(VolumeManager.VolumeFailure.class);
+
+        cluster.edit(settings, tree -> tree.withObject("/spec").put("nodeAllocatableUpdatePeriodSeconds", 10));
+        assertThatThrownBy(this::mount)
+                .hasCauseExactlyInstanceOf(VolumeManager.AttachLimitExceeded.class)
+                .hasMessageContaining("no slot");
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatCannotBeUnstagedStaysInUseWithoutItsPod() {
+        mount();
+        failures.put("unstage", TIMEOUT);
+        unmount();
+        restart();
+        volumes.lookAfterVolumes();
+        assertThat(volumes.mountedPods()).isEmpty();
+        assertThat(volumes.volumesInUse()).hasSize(1);
+
+        failures.clear();
+        mount();
+        volumes.lookAfterVolumes();
+        assertThat(calls)
+                .as("the next pod keeps it")
+                .containsExactly("stage", "publish", "unpublish", "unstage", "unstage", "stage", "publish");
+        failures.put("unstage", REFUSED);
+        unmount();
+        failures.clear();
+        volumes.lookAfterVolumes();
+        assertThat(calls).endsWith("unpublish", "unstage", "unstage");
+        assertThat(volumes.volumesInUse()).isEmpty();
     }
 
     @Test

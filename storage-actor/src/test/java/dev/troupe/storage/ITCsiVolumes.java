@@ -3,6 +3,7 @@ package dev.troupe.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ITCsiVolumes {
     private static final String STAGING = "/var/lib/kubelet/plugins/kubernetes.io/csi/disk.example.com/"
             + CsiVolumeSource.digest("vol-1") + "/globalmount";
+
+    private static final ResourceKey CLAIM = new ResourceKey("persistentvolumeclaims", "default", "data");
 
     @TempDir
     Path folder;
@@ -85,7 +88,11 @@ class ITCsiVolumes {
         }
 
         @Override
-        public void expand(CsiVolume volume, String stagingPath, String volumePath, long bytes) {
+        public void expand(CsiVolume volume, String stagingPath, String volumePath, long bytes) throws Refusal {
+            if (bytes > 4L << 30) {
+                calls.add("refuse " + bytes);
+                throw new Refusal("too large", bytes > 8L << 30 ? Refusal.Kind.IMPOSSIBLE : Refusal.Kind.OTHER);
+            }
             if (volume.id().equals(broken)) {
                 throw new IllegalStateException("broken");
             }
@@ -183,22 +190,58 @@ class ITCsiVolumes {
         volumes.lookAfterVolumes();
         assertThat(calls).noneMatch(call -> call.startsWith("expand"));
 
-        ResourceKey claim = new ResourceKey("persistentvolumeclaims", "default", "data");
         cluster.edit(
                 ResourceKey.clusterScoped("persistentvolumes", "pv"),
                 tree -> ((ObjectNode) tree.path("spec").path("capacity")).put("storage", "2Gi"));
-        cluster.edit(claim, tree -> tree.set("status", tree("""
+        cluster.edit(CLAIM, tree -> tree.set("status", tree("""
             {"allocatedResourceStatuses": {"storage": "NodeResizePending"}, "conditions": [
              {"type": "FileSystemResizePending", "status": "True"}, {"type": "Other", "status": "True"}]}""")));
         volumes.lookAfterVolumes();
         assertThat(calls).last().isEqualTo("expand vol-1 " + (2L << 30));
-        assertThat(cluster.existing(claim).tree().path("status"))
+        assertThat(cluster.existing(CLAIM).tree().path("status"))
                 .hasToString("{\"conditions\":[{\"type\":\"Other\",\"status\":\"True\"}],"
                         + "\"capacity\":{\"storage\":\"2Gi\"}}");
         volumes.lookAfterVolumes();
         assertThat(calls).filteredOn(call -> call.startsWith("expand")).hasSize(1);
         unmount("one");
         unmount("two");
+    }
+
+    /** Does the resizer's part, and lets the node do its own. */
+    private JsonNode resize(String size) {
+        cluster.edit(
+                ResourceKey.clusterScoped("persistentvolumes", "pv"),
+                tree -> tree.withObject("/spec/capacity").put("storage", size));
+        cluster.edit(
+                CLAIM,
+                tree -> tree.withObject("/status/allocatedResourceStatuses").put("storage", "NodeResizePending"));
+        return request(size);
+    }
+
+    private JsonNode request(String size) {
+        cluster.edit(CLAIM, tree -> tree.withObject("/spec/resources/requests").put("storage", size));
+        volumes.lookAfterVolumes();
+        return cluster.existing(CLAIM).tree().path("status");
+    }
+
+    @Test
+    void aRefusedExpansionIsShownInTheClaimAndCanBeTakenBack() {
+        createDriver("{\"attachRequired\": false}");
+        createVolume();
+        mount("one");
+        String state = "/allocatedResourceStatuses/storage";
+        JsonNode status = resize("9Gi");
+        assertThat(status.at(state).asText()).isEqualTo("NodeResizeInfeasible");
+        assertThat(status.path("conditions").toString()).contains("NodeResizeError", "too large");
+        calls.clear();
+        volumes.lookAfterVolumes();
+        assertThat(calls).as("it is the resizer's turn").isEmpty();
+
+        assertThat(resize("5Gi").at(state).asText()).isEqualTo("NodeResizeInProgress");
+        assertThat(request("3Gi").at(state).asText()).isEqualTo("NodeResizeInfeasible");
+        assertThat(resize("3Gi")).isEqualTo(tree("""
+            {"phase": "Bound", "conditions": [], "capacity": {"storage": "3Gi"}}"""));
+        unmount("one");
     }
 
     /** Mounts a volume for several nodes, and enlarges it as if another one had done its part already. */

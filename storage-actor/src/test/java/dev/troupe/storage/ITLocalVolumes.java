@@ -27,6 +27,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -273,12 +274,54 @@ class ITLocalVolumes {
         Path place = Files.createDirectory(folder.resolve("place"));
         Volumes.createBound(cluster, "data", """
             {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pv"}, "spec": {
-             "capacity": {"storage": "8Mi"}, "local": {"path": "%s"}}}""".formatted(place));
+             "capacity": {"storage": "8Mi"}, "local": {"path": "%s"}}}""".formatted(Files.createSymbolicLink(folder.resolve("link"), place)));
         mount(grouped("first", 2000, null));
         mount(grouped("second", 3000, null));
         assertThat(group(place)).isEqualTo(2000);
         unmount("first");
         unmount("second");
+    }
+
+    @Test
+    void theFileSystemOnADeviceOfTheNodeGrowsWhenItsClaimAsksForIt() throws IOException {
+        LoopImages images = new LoopImages();
+        Path disk = folder.resolve("disk");
+        images.resize(disk, 8 * MEBIBYTE);
+        Path device = images.attach(disk);
+        List<Object> grown = new ArrayList<>();
+        // Not every machine lets a mounted file system grow.
+        VolumeImages recorded = (VolumeImages) Proxy.newProxyInstance(
+                VolumeImages.class.getClassLoader(),
+                new Class<?>[] {VolumeImages.class},
+                (_, method, arguments) -> method.getName().equals("growMounted")
+                        ? grown.add(arguments[0])
+                        : method.invoke(images, arguments));
+        VolumeLookup lookup = new VolumeLookup(cluster, cluster, events, InstantSource.system(), Map::of);
+        volumes = Volumes.of(folder, new HostStorage(mounts, recorded), new NoImageMounts(), CsiDrivers.NONE, lookup);
+        Volumes.createBound(cluster, "data", """
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pv"}, "spec": {
+             "capacity": {"storage": "16Mi"}, "local": {"path": "%s"}}}""".formatted(device));
+        ResourceKey claim = new ResourceKey("persistentvolumeclaims", "default", "data");
+        cluster.edit(claim, tree -> tree.withObject("/status/capacity").put("storage", "8Mi"));
+        try {
+            mount("first");
+            volumes.lookAfterVolumes();
+            assertThat(grown).isEmpty();
+            cluster.edit(
+                    claim,
+                    tree -> tree.withObject("/status/allocatedResourceStatuses").put("storage", "NodeResizePending"));
+            volumes.lookAfterVolumes();
+            volumes.lookAfterVolumes();
+            assertThat(grown).containsExactly(device);
+            assertThat(cluster.existing(claim)
+                            .tree()
+                            .at("/status/capacity/storage")
+                            .asText())
+                    .isEqualTo("16Mi");
+        } finally {
+            unmount("first");
+            images.detach(disk);
+        }
     }
 
     /** Its file systems cannot grow, as on a node without the capability for this. */

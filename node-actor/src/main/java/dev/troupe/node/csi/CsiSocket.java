@@ -42,7 +42,7 @@ final class CsiSocket implements CsiDriver, AutoCloseable {
 
     private final UnixSocketChannel channel;
     private final Set<RPC.Type> abilities;
-    private final NodeGetInfoResponse node;
+    private volatile NodeGetInfoResponse node;
 
     /** Connects, and asks the driver what it can do. */
     CsiSocket(Path socket) throws IOException {
@@ -65,6 +65,15 @@ final class CsiSocket implements CsiDriver, AutoCloseable {
         return node;
     }
 
+    /** Asks again how many volumes this node can have; returns whether that has changed. A CSINode keeps all the rest. */
+    boolean updateLimit() throws IOException {
+        long before = node.getMaxVolumesPerNode();
+        long most = ask(stub -> stub.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()))
+                .getMaxVolumesPerNode();
+        node = node.toBuilder().setMaxVolumesPerNode(most).build();
+        return most != before;
+    }
+
     private <T> T ask(Function<NodeGrpc.NodeBlockingStub, T> call) throws IOException {
         try {
             return call.apply(NodeGrpc.newBlockingStub(channel.grpc())
@@ -77,7 +86,13 @@ final class CsiSocket implements CsiDriver, AutoCloseable {
             if (UNCERTAIN.contains(status.getCode()) || status.getCause() != null) {
                 throw new IOException(message, e);
             }
-            throw new Refusal(message, status.getCode() == Status.Code.NOT_FOUND);
+            throw new Refusal(
+                    message,
+                    switch (status.getCode()) {
+                        case NOT_FOUND -> Refusal.Kind.UNKNOWN_VOLUME;
+                        case INVALID_ARGUMENT, OUT_OF_RANGE -> Refusal.Kind.IMPOSSIBLE;
+                        default -> Refusal.Kind.OTHER;
+                    });
         }
     }
 

@@ -13,6 +13,7 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
@@ -65,6 +66,17 @@ public final class DriverObjects implements PluginRegistry.DriverPublisher {
                 .put("uid", owner.header().uid());
         created.setAll(body);
         join(objects.write(new WriteRequest.Create(key, created, options())));
+    }
+
+    @Override
+    public Duration limitPeriod(String driver) throws IOException {
+        StoredObject found = find(ResourceKey.clusterScoped(Resources.CSI_DRIVERS, driver));
+        return Duration.ofSeconds(
+                found == null
+                        ? 0
+                        : found.tree()
+                                .at("/spec/nodeAllocatableUpdatePeriodSeconds")
+                                .asLong());
     }
 
     private static ArrayNode list(Map<String, NodeOfDriver> drivers) {

@@ -8,6 +8,7 @@ import dev.troupe.node.csi.proto.PluginInfo;
 import dev.troupe.node.csi.proto.RegistrationGrpc;
 import dev.troupe.node.csi.proto.RegistrationStatus;
 import dev.troupe.protocol.time.BackOff;
+import dev.troupe.protocol.time.DurationLimits;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import io.grpc.StatusRuntimeException;
@@ -33,6 +34,10 @@ import org.slf4j.LoggerFactory;
 public final class PluginRegistry implements CsiDrivers {
     private static final Logger LOG = LoggerFactory.getLogger(PluginRegistry.class);
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+
+    /** When a CSIDriver without a period is read again. It is often created or changed just after its driver has started. */
+    private static final BackOff PERIOD_LOOKS = new BackOff(Duration.ofSeconds(5), Duration.ofMinutes(5));
+
     private static final long TIMEOUT_SECONDS = 10;
     private static final String CSI = "CSIPlugin";
 
@@ -45,6 +50,9 @@ public final class PluginRegistry implements CsiDrivers {
     private final Map<Path, Failed> failed = new HashMap<>();
     private final Set<Path> registering = new HashSet<>();
 
+    /** By the names of drivers. One that is being asked has no entry. */
+    private final Map<String, LimitCheck> limitChecks = new HashMap<>();
+
     /** Keeps the writes to the API in order. The fields above are guarded by this object, which is never held for a call. */
     private final ReentrantLock publishing = new ReentrantLock();
 
@@ -55,10 +63,18 @@ public final class PluginRegistry implements CsiDrivers {
 
     private record Failed(String identity, int times, Instant next) {}
 
+    /** @param idle how many checks in a row have not asked the driver */
+    private record LimitCheck(Instant due, int idle) {}
+
     /** Makes the drivers known in the API. */
     public interface DriverPublisher {
         /** Completes when the API contains exactly these drivers. */
         void publish(Map<String, NodeOfDriver> drivers) throws IOException;
+
+        /** How often a driver wants to be asked for its limit of volumes; zero for never. */
+        default Duration limitPeriod(String driver) throws IOException {
+            return Duration.ZERO;
+        }
     }
 
     public PluginRegistry(KubeletPaths paths, DriverPublisher publisher) {
@@ -88,12 +104,49 @@ public final class PluginRegistry implements CsiDrivers {
                     register(socket.getKey(), socket.getValue());
                 }
             }
+            drivers().forEach(this::checkLimit);
             if (isOutdated && !publishing.isLocked()) {
                 publish();
             }
         } catch (IOException e) {
             LOG.warn("cannot register CSI drivers: {}", Failures.text(e));
         }
+    }
+
+    @Override
+    public synchronized void doubtLimit(String name) {
+        limitChecks.replace(name, new LimitCheck(Instant.MIN, 0));
+    }
+
+    private void checkLimit(String name, CsiSocket driver) {
+        LimitCheck check;
+        synchronized (this) {
+            check = limitChecks.get(name);
+            if (check == null || Instant.now().isBefore(check.due())) {
+                return;
+            }
+            limitChecks.remove(name);
+        }
+        LimitCheck next = idleCheck(check.idle() + 1);
+        try {
+            Duration period = publisher.limitPeriod(name);
+            if (period.isPositive()) {
+                next = new LimitCheck(Instant.now().plus(DurationLimits.delay(period)), 0);
+                if (driver.updateLimit()) {
+                    isOutdated = true;
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot update the limit of volumes of the CSI driver {}: {}", name, Failures.text(e));
+        } finally {
+            synchronized (this) {
+                limitChecks.put(name, next);
+            }
+        }
+    }
+
+    private static LimitCheck idleCheck(int idle) {
+        return new LimitCheck(Instant.now().plus(PERIOD_LOOKS.after(idle)), idle);
     }
 
     /** Returns the sockets that exist. */
@@ -121,6 +174,7 @@ public final class PluginRegistry implements CsiDrivers {
             CsiSocket driver = connect(info, socket, channel);
             synchronized (this) {
                 registered.put(socket, new Registered(info.getName(), driver, identity));
+                limitChecks.put(info.getName(), idleCheck(1));
             }
             // A registrar exits when it hears of a failure. That would not help while the API is away.
             publish();
@@ -176,6 +230,7 @@ public final class PluginRegistry implements CsiDrivers {
         Registered gone = registered.remove(socket);
         if (gone != null) {
             gone.driver().close();
+            limitChecks.keySet().retainAll(drivers().keySet());
             isOutdated = true;
         }
     }

@@ -76,6 +76,7 @@ public final class Pods {
         container.setEnv(from.getEnv());
         container.setEnvFrom(from.getEnvFrom());
         container.setVolumeMounts(from.getVolumeMounts());
+        container.setVolumeDevices(from.getVolumeDevices());
         container.setSecurityContext(from.getSecurityContext());
         container.setStdin(from.getStdin());
         container.setStdinOnce(from.getStdinOnce());

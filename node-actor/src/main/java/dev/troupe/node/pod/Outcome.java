@@ -38,5 +38,8 @@ public sealed interface Outcome {
     /** The pod uses more of the node than it may. */
     record Evicted(String message) implements Outcome {}
 
+    /** The node cannot run the pod, which has not started yet. */
+    record Rejected(PodWorkerState.Rejection why) implements Outcome {}
+
     record Failed(String message) implements Outcome {}
 }

@@ -8,6 +8,7 @@ import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodAction;
+import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.CollectorPaths;
 import dev.troupe.node.plan.config.SandboxPlan;
@@ -234,6 +235,12 @@ public final class StepRunner {
                 subject.events().warning("FailedCreatePodSandBox", "Failed to create pod sandbox: " + message);
             case PodAction.StopSandbox stop ->
                 subject.events().warning("FailedKillPod", "error killing pod: " + message);
+            case PodAction.MountVolumes _
+            when Failures.cause(failure) instanceof VolumeManager.AttachLimitExceeded -> {
+                String reason = "VolumeAttachmentLimitExceeded";
+                subject.events().warning(reason, message);
+                return new Outcome.Rejected(new PodWorkerState.Rejection(reason, message));
+            }
             case PodAction.MountVolumes _, PodAction.UpdateVolumes _ ->
                 subject.events().warning("FailedMount", message);
             case PodAction.UnmountVolumes unmount -> subject.events().warning("FailedUnmount", message);

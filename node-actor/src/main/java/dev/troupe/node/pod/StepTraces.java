@@ -56,6 +56,7 @@ final class StepTraces {
             case Outcome.StartFailed failed -> failed.message();
             case Outcome.ImageFailed failed -> failed.message();
             case Outcome.Evicted evicted -> evicted.message();
+            case Outcome.Rejected rejected -> rejected.why().message();
             case Outcome.Done _, Outcome.Mounted _, Outcome.ImageReady _, Outcome.Started _, Outcome.Resized _ -> null;
         };
     }

@@ -14,12 +14,15 @@ import dev.troupe.node.plan.PodWorkerState.VolumeState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.Resizing;
 import dev.troupe.protocol.time.BackOff;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -54,6 +57,7 @@ final class WorkerMemory {
     private final Set<String> outdated = new HashSet<>();
 
     private final Map<String, BackOffEntry> restarts = new HashMap<>();
+    private final Map<String, List<Object>> specs = new HashMap<>();
     private final Map<String, ImageState> images = new HashMap<>();
     private final Map<String, StartFailure> startFailures = new HashMap<>();
     private final Map<String, Retry> failures = new HashMap<>();
@@ -148,6 +152,7 @@ final class WorkerMemory {
                 }
             }
             case Outcome.Evicted evicted -> this.ended = PodWorkerState.Ended.evicted(evicted.message(), false);
+            case Outcome.Rejected rejected -> reject(rejected.why());
             case Outcome.Failed failed when readOld -> {}
             case Outcome.Failed failed -> {
                 Retry before = failures.get(step.failureKey());
@@ -272,6 +277,13 @@ final class WorkerMemory {
             this.generation = generation;
             resizeFailure = null;
             failures.remove(PodAction.RESIZE);
+        }
+        for (Container container : Pods.allContainers(decision.pod())) {
+            // A new image or new resources may end a crash loop, so the next start does not wait.
+            List<Object> spec = Arrays.asList(container.getImage(), container.getResources());
+            if (!spec.equals(specs.put(container.getName(), spec))) {
+                restarts.remove(container.getName());
+            }
         }
         unmet = decision.waiting() == null ? null : new PodWorkerState.Unmet(decision.waiting(), now.plus(ROOM_CHECKS));
         return decision.pod();

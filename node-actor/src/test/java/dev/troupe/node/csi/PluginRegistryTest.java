@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +60,23 @@ class PluginRegistryTest {
     private final CompletableFuture<Void> askedSlowDriver = new CompletableFuture<>();
     private final CompletableFuture<Void> slowDriverAnswers = new CompletableFuture<>();
     private volatile Status status = Status.INTERNAL;
+    private volatile int mostVolumes = 3;
+    private Duration limitPeriod = Duration.ZERO;
 
     @BeforeEach
     void start() throws IOException {
         KubeletPaths paths = new KubeletPaths(folder, folder);
-        registry = new PluginRegistry(paths, drivers -> published.add(Map.copyOf(drivers)));
+        registry = new PluginRegistry(paths, new PluginRegistry.DriverPublisher() {
+            @Override
+            public void publish(Map<String, NodeOfDriver> drivers) {
+                published.add(Map.copyOf(drivers));
+            }
+
+            @Override
+            public Duration limitPeriod(String driver) {
+                return limitPeriod;
+            }
+        });
         Files.createDirectories(paths.registry());
         serve(socket(), "CSIPlugin", "disk.example.com", "/var/lib/kubelet/plugins_registry/disk.sock");
     }
@@ -136,7 +149,7 @@ class PluginRegistryTest {
             }
             reply.onNext(NodeGetInfoResponse.newBuilder()
                     .setNodeId("host-7")
-                    .setMaxVolumesPerNode(3)
+                    .setMaxVolumesPerNode(mostVolumes)
                     .setAccessibleTopology(Topology.newBuilder().putSegments("example.com/rack", "r1"))
                     .build());
             reply.onCompleted();
@@ -196,6 +209,11 @@ class PluginRegistryTest {
                 .isInstanceOfSatisfying(
                         CsiDriver.Refusal.class,
                         refusal -> assertThat(refusal.isVolumeUnknown()).isTrue());
+        status = Status.OUT_OF_RANGE;
+        assertThatThrownBy(() -> driver.publish(volume, "/staging", "/target", true))
+                .isInstanceOfSatisfying(
+                        CsiDriver.Refusal.class,
+                        refusal -> assertThat(refusal.isLasting()).isTrue());
         status = Status.ABORTED;
         assertThatThrownBy(() -> driver.publish(volume, "/staging", "/target", true))
                 .as("an earlier call may still run")
@@ -212,6 +230,33 @@ class PluginRegistryTest {
         registry.look();
         assertThat(registry.find("disk.example.com")).isEmpty();
         assertThat(published.getLast()).isEmpty();
+    }
+
+    @Test
+    void theLimitOfVolumesFollowsADriverThatAsksForIt() {
+        registry.look();
+        mostVolumes = 8;
+        registry.doubtLimit("disk.example.com");
+        registry.look();
+        assertThat(published).as("its CSIDriver has no period").hasSize(1);
+
+        limitPeriod = Duration.ofSeconds(Long.MAX_VALUE);
+        registry.doubtLimit("disk.example.com");
+        registry.look();
+        mostVolumes = 9;
+        registry.look();
+        assertThat(published.getLast().values())
+                .extracting(NodeOfDriver::mostVolumes)
+                .containsExactly(8L);
+
+        limitPeriod = Duration.ofNanos(1);
+        registry.doubtLimit("disk.example.com");
+        registry.look();
+        mostVolumes = 2;
+        registry.look();
+        assertThat(published.getLast().values())
+                .extracting(NodeOfDriver::mostVolumes)
+                .containsExactly(2L);
     }
 
     @Test

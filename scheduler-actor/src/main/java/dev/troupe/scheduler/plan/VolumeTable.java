@@ -97,6 +97,9 @@ public final class VolumeTable {
     /** Whether the claim has no volume yet, and gets one when the scheduler selects a node. */
     public boolean isWaiting(Claim claim) {
         StorageClass storageClass = classOf(claim);
-        return !claim.bound() && claim.volumeName().isEmpty() && storageClass != null && storageClass.waitsForConsumer();
+        return !claim.bound()
+                && claim.volumeName().isEmpty()
+                && storageClass != null
+                && storageClass.waitsForConsumer();
     }
 }

@@ -115,6 +115,17 @@ public final class LoopImages implements VolumeImages {
         runToEnd("resize2fs", image.toString());
     }
 
+    @Override
+    public void growMounted(Path device, Path folder) throws IOException {
+        String type = Files.getFileStore(folder).type();
+        switch (type) {
+            case "ext3", "ext4" -> runToEnd("resize2fs", device.toString());
+            case "xfs" -> runToEnd("xfs_growfs", "-d", folder.toString());
+            case "btrfs" -> runToEnd("btrfs", "filesystem", "resize", "max", folder.toString());
+            default -> throw new IOException("file systems of the type " + type + " cannot be enlarged");
+        }
+    }
+
     /** Runs a program that changes a file system. Mounting does so too: it replays the journal. */
     private static void runToEnd(String... command) throws IOException {
         Subprocess.Result result = Subprocess.run(List.of(command), "", NO_LIMIT);

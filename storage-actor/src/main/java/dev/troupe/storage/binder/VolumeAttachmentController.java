@@ -13,12 +13,15 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.time.DurationLimits;
 import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.storage.binder.VolumeUse.Attachment;
 import dev.troupe.storage.binder.VolumeUse.DriverVolume;
 import dev.troupe.storage.binder.VolumeUse.User;
 import dev.troupe.storage.plan.MovePolicy;
 import dev.troupe.storage.plan.VolumeHolder;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,6 +47,9 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class VolumeAttachmentController implements Reconciler<String> {
     private static final String COMPONENT = "attachdetach-controller";
 
+    /** After this time, the pods hear that no attacher has answered. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final BindingWriter volumes;
@@ -51,6 +58,9 @@ public final class VolumeAttachmentController implements Reconciler<String> {
 
     /** The attachments whose success the pods know. */
     private final Set<String> told = new HashSet<>();
+
+    /** The last error that the pods of an attachment have been told. */
+    private final Map<String, String> errors = new HashMap<>();
 
     /** For each volume, what its waiting pods have been told, by their uid. */
     private final Map<String, Map<String, String>> refusals = new HashMap<>();
@@ -85,6 +95,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         ResourceKey key = change.object().key();
         if (change.type() == Change.Type.DELETED && key.resource().equals(Resources.VOLUME_ATTACHMENTS)) {
             told.remove(key.name());
+            errors.remove(key.name());
         }
     }
 
@@ -128,7 +139,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
             refuse(name, holder, users, having);
         }
         if (!use.attaches(volume)) {
-            return detach(name, Set.of());
+            return dropAttachments(name, users);
         }
         List<CompletionStage<ReconcileResult>> writes = new ArrayList<>(List.of(detach(name, wanted)));
         allowed.forEach(node -> writes.add(attach(volume, node, users)));
@@ -213,6 +224,21 @@ public final class VolumeAttachmentController implements Reconciler<String> {
                 .toList());
     }
 
+    /**
+     * Deletes the attachments of a volume whose CSIDriver now says that it needs none. Each one
+     * stays until its pods have started, because the driver may still expect it for their mounts.
+     */
+    private CompletionStage<ReconcileResult> dropAttachments(String volume, List<User> users) {
+        Set<String> starting =
+                users.stream().filter(user -> !user.isRunning()).map(User::node).collect(Collectors.toSet());
+        return ReconcileResult.all(use.attachments(volume).stream()
+                .filter(attachment -> !starting.contains(attachment.node()))
+                .map(Attachment::object)
+                .filter(attachment -> !attachment.header().terminating())
+                .map(this::delete)
+                .toList());
+    }
+
     private CompletionStage<ReconcileResult> delete(StoredObject attachment) {
         return ReconcileResult.of(
                 writer.delete(attachment.key(), attachment.header().uid()));
@@ -223,13 +249,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         String volumeName = volume.object().key().name();
         Attachment existing = use.attachment(name);
         if (existing != null) {
-            if (existing.object().view().at("/status/attached").asBoolean() && told.add(name)) {
-                String message = "AttachVolume.Attach succeeded for volume \"" + volumeName + "\" ";
-                users.stream()
-                        .filter(user -> user.node().equals(node))
-                        .forEach(user -> tell(user, "Normal", "SuccessfulAttachVolume", message));
-            }
-            return ReconcileResult.nothing();
+            return CompletableFuture.completedFuture(tellProgress(existing, users));
         }
         ObjectNode attachment =
                 Json.object().put("apiVersion", "storage.k8s.io/v1").put("kind", "VolumeAttachment");
@@ -239,6 +259,39 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         spec.putObject("source").put("persistentVolumeName", volumeName);
         return ReconcileResult.of(
                 writer.create(ResourceKey.clusterScoped(Resources.VOLUME_ATTACHMENTS, name), attachment));
+    }
+
+    /** Tells the waiting pods, once, how their attachment has ended or why it has not. */
+    private ReconcileResult tellProgress(Attachment attachment, List<User> users) {
+        String name = attachment.object().key().name();
+        JsonNode tree = attachment.object().view();
+        List<User> waiting = users.stream()
+                .filter(user -> user.node().equals(attachment.node()))
+                .toList();
+        if (tree.at("/status/attached").asBoolean()) {
+            if (told.add(name)) {
+                String message = "AttachVolume.Attach succeeded for volume \"" + attachment.volume() + "\" ";
+                waiting.forEach(user -> tell(user, "Normal", "SuccessfulAttachVolume", message));
+            }
+            return ReconcileResult.NOTHING;
+        }
+        String error = tree.at("/status/attachError/message").asText();
+        if (error.isEmpty()) {
+            Instant now = context.clock().instant();
+            Instant end = Instant.parse(tree.at("/metadata/creationTimestamp").asText())
+                    .plus(PATIENCE);
+            if (now.isBefore(end)) {
+                return ReconcileResult.again(DurationLimits.delay(now, end));
+            }
+            error = "the external-attacher of driver "
+                    + tree.at("/spec/attacher").asText() + " has not answered."
+                    + " If the driver has none, its CSIDriver needs attachRequired: false";
+        }
+        if (!error.equals(errors.put(name, error))) {
+            String message = "AttachVolume.Attach failed for volume \"" + attachment.volume() + "\" : " + error;
+            waiting.forEach(user -> tell(user, "Warning", "FailedAttachVolume", message));
+        }
+        return ReconcileResult.NOTHING;
     }
 
     private void tell(User user, String type, String reason, String message) {

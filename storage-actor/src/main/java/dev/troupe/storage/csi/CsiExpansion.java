@@ -1,12 +1,12 @@
 package dev.troupe.storage.csi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.volume.csi.CsiDriver;
+import dev.troupe.storage.plan.ClaimResize;
 import dev.troupe.storage.plan.PersistentVolumeSource;
 import dev.troupe.storage.plan.VolumeSpec;
 import java.io.IOException;
@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class CsiExpansion {
     private static final Logger LOG = LoggerFactory.getLogger(CsiExpansion.class);
-    private static final String PENDING = "FileSystemResizePending";
 
     /** The resizer's annotation of a claim whose driver needs nothing from nodes. */
     private static final String NOT_REQUIRED = "volume.kubernetes.io/node-expansion-not-required";
@@ -76,9 +75,18 @@ final class CsiExpansion {
             }
             claim = objects.claim(volume.at("/spec/claimRef"));
             String capacity = capacity(volume);
-            boolean isPending = claim != null && Conditions.isTrue(claim, PENDING);
+            boolean isPending = claim != null && ClaimResize.awaitsNode(claim);
             if (claim != null && (isPending || isBehind(memory, claim, capacity))) {
-                boolean isDone = expand(memory, driver, spec, target, capacity);
+                if (ClaimResize.state(claim).equals("NodeResizePending")) {
+                    objects.expanding(claim, ClaimResize.ON_NODE, "");
+                }
+                boolean isDone;
+                try {
+                    isDone = expand(memory, driver, spec, target, capacity);
+                } catch (CsiDriver.Refusal refusal) {
+                    report(refusal, volume);
+                    throw refusal;
+                }
                 if (isDone && isPending) {
                     objects.expanded(claim, capacity);
                     objects.tell(
@@ -95,6 +103,24 @@ final class CsiExpansion {
                 objects.tell(claim, "Warning", "VolumeResizeFailed", message);
             }
         }
+    }
+
+    /**
+     * Shows a refusal in the claim. The resizer takes up a new request only after the node has given up the earlier one. It
+     * does so if another attempt is useless, or if the user wants another size by now.
+     */
+    private void report(CsiDriver.Refusal refusal, JsonNode volume) {
+        JsonNode claim = objects.claim(volume.at("/spec/claimRef"));
+        if (claim == null || !ClaimResize.state(claim).equals(ClaimResize.ON_NODE)) {
+            return;
+        }
+        Quantity requested =
+                Quantity.parse(claim.at("/spec/resources/requests/storage").asText(capacity(volume)));
+        boolean givesUp = refusal.isLasting() || requested.compareTo(Quantity.parse(capacity(volume))) != 0;
+        objects.expanding(
+                claim,
+                givesUp ? ClaimResize.GIVEN_UP : ClaimResize.ON_NODE,
+                "cannot enlarge the volume: " + Failures.text(refusal));
     }
 
     /** Whether another node has finished an expansion that this one has not made. */

@@ -31,6 +31,14 @@ public interface CsiObjects {
     @Nullable
     JsonNode claim(JsonNode reference);
 
+    /**
+     * Writes to a claim's status how far this node is with its expansion. Fails if the claim has changed meanwhile.
+     *
+     * @param state for {@code allocatedResourceStatuses}
+     * @param error for the condition {@code NodeResizeError}; empty to leave the conditions as they are
+     */
+    void expanding(JsonNode claim, String state, String error);
+
     /** Writes to a claim's status that its volume has a new size. */
     void expanded(JsonNode claim, String capacity);
 

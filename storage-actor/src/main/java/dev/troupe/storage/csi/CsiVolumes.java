@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.KubeletPaths;
+import dev.troupe.protocol.volume.VolumeManager.AttachLimitExceeded;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiDriver.Ability;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
@@ -186,8 +187,20 @@ public final class CsiVolumes {
                     }
                 });
             }
+            if (hasChangingLimit(spec.driver()) && access.isExhausted(reserved.attachment())) {
+                drivers.doubtLimit(spec.driver());
+                throw new AttachLimitExceeded(
+                        "volume \"" + spec.name() + "\" exceeds the node's limit: " + Failures.text(denied));
+            }
             throw denied;
         }
+    }
+
+    /** Without a new limit, the scheduler would send the next pod here too. */
+    private boolean hasChangingLimit(String driver) {
+        JsonNode settings = objects.driver(driver);
+        return settings != null
+                && settings.at("/spec/nodeAllocatableUpdatePeriodSeconds").asLong() > 0;
     }
 
     static CsiVolume volume(VolumeSpec.Csi spec, @Nullable Long group, Map<String, String> attachment) {
@@ -203,9 +216,10 @@ public final class CsiVolumes {
                 Map.of());
     }
 
-    /** Enlarges the file systems of mounted volumes that have grown. */
-    public void expand() {
+    /** Unstages what could not be unstaged before, and enlarges the file systems of mounted volumes that have grown. */
+    public void lookAfterVolumes() {
         try {
+            VolumeRecord.in(records.leftovers()).forEach(this::unstageLeftover);
             for (VolumeRecord memory : records.all()) {
                 Optional<CsiDriver> driver = drivers.find(memory.driver());
                 if (driver.isPresent() && memory.has(Progress.READY)) {
@@ -288,6 +302,18 @@ public final class CsiVolumes {
             mounts.unmount(target);
         }
         Files.deleteIfExists(target);
+        try {
+            unstageIfLast(memory);
+        } catch (IOException e) {
+            // The pod has no part in it any more. The volume stays in use by this node.
+            LOG.warn("cannot unstage volume {}, will try again: {}", memory.handle(), Failures.text(e));
+            String name = CsiVolumeSource.digest(CsiVolumeSource.inUseName(memory.driver(), memory.handle()));
+            memory.stagedIn(records.leftovers().resolve(name)).write();
+        }
+        records.forget(memory);
+    }
+
+    private void unstageIfLast(VolumeRecord memory) throws IOException {
         boolean isLast = records.all().stream()
                 .noneMatch(other -> other.isSameVolume(memory)
                         && other.has(Progress.STAGED)
@@ -302,7 +328,17 @@ public final class CsiVolumes {
                 Files.deleteIfExists(staging.getParent());
             }
         }
-        records.forget(memory);
+    }
+
+    private void unstageLeftover(VolumeRecord memory) {
+        try {
+            records.locked(memory, () -> {
+                unstageIfLast(memory);
+                records.forget(memory);
+            });
+        } catch (IOException e) {
+            LOG.warn("cannot unstage volume {}, will try again: {}", memory.handle(), Failures.text(e));
+        }
     }
 
     /** A volume that its driver does not know, and that is not mounted at this place, has nothing to undo. */

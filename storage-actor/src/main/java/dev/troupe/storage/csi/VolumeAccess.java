@@ -15,6 +15,9 @@ import java.util.Map;
 final class VolumeAccess {
     private static final BackOff LOOKS = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(2));
 
+    /** The code of gRPC. */
+    private static final int RESOURCE_EXHAUSTED = 8;
+
     private final String node;
     private final CsiObjects objects;
     private final Duration limit;
@@ -86,6 +89,14 @@ final class VolumeAccess {
         }
         String cause = attachment.at("/status/attachError/message").asText();
         return "the volume is not attached to this node yet" + (cause.isEmpty() ? "" : ": " + cause);
+    }
+
+    /** Whether the driver has refused to attach the volume because the machine has too many. */
+    boolean isExhausted(String name) {
+        JsonNode attachment = name.isEmpty() ? null : objects.attachment(name);
+        return attachment != null
+                && !attachment.at("/status/attached").asBoolean()
+                && attachment.at("/status/attachError/errorCode").asInt() == RESOURCE_EXHAUSTED;
     }
 
     /** What the driver's controller tells the node about an attachment. */

@@ -50,6 +50,11 @@ record VolumeRecord(
         return new VolumeRecord(folder, driver, handle, attachment, staging, isBlock, isEphemeral, step);
     }
 
+    /** The record of a volume that is only staged, in another folder. */
+    VolumeRecord stagedIn(Path other) {
+        return new VolumeRecord(other, driver, handle, attachment, staging, isBlock, isEphemeral, Progress.STAGED);
+    }
+
     void write() throws IOException {
         DurableFiles.createDirectories(folder);
         byte[] content = Json.write(Json.object()

@@ -81,11 +81,18 @@ final class VolumeRecords {
         forgotten.run();
     }
 
+    /** The folder with the records of volumes that are still staged after their last pod. */
+    Path leftovers() {
+        return paths.folder().resolve("staged-volumes");
+    }
+
     List<VolumeRecord> all() throws IOException {
         List<VolumeRecord> records = new ArrayList<>();
         for (String pod : pods()) {
             records.addAll(VolumeRecord.in(volumes(pod)));
         }
+        // Last, because a record is written here before it is deleted among a pod's.
+        records.addAll(VolumeRecord.in(leftovers()));
         return records;
     }
 

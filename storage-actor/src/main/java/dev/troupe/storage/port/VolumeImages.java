@@ -21,6 +21,9 @@ public interface VolumeImages {
     /** Makes a file system as large as its file. If it is mounted, this needs the capability CAP_SYS_RESOURCE. */
     void growFileSystem(Path image) throws IOException;
 
+    /** Makes a mounted file system as large as its device. This needs the capability CAP_SYS_RESOURCE. */
+    void growMounted(Path device, Path folder) throws IOException;
+
     /** The block device that shows the file's content. Creates it if there is none. */
     Path attach(Path image) throws IOException;
 

@@ -16,6 +16,7 @@ import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -109,6 +110,39 @@ class VolumeAttachmentControllerTest {
         awaitAttachments("n1");
         setInUse("n1");
         awaitAttachments("n2");
+    }
+
+    @Test
+    void podsHearWhyTheirVolumeIsNotAttached() {
+        pod("first", "n1");
+        awaitAttachments("n1");
+        clock.advance(Duration.ofMinutes(3));
+        cluster.edit(attachment("n1"), tree -> tree.withObject("/status").put("attached", false));
+        await().untilAsserted(() -> assertThat(events.messages("FailedAttachVolume"))
+                .singleElement()
+                .asString()
+                .contains("has not answered"));
+        cluster.edit(
+                attachment("n1"), tree -> tree.withObject("/status/attachError").put("message", "no slot"));
+        await().until(() -> events.messages("FailedAttachVolume")
+                .contains("AttachVolume.Attach failed for volume \"pv\" : no slot"));
+    }
+
+    @Test
+    void anAttachmentThatIsNoLongerRequiredGoesWhenItsPodRuns() {
+        ResourceKey first = pod("first", "n1");
+        awaitAttachments("n1");
+        cluster.edit(
+                attachment("n1"), tree -> tree.withArray("/metadata/finalizers").add("external-attacher/disk"));
+        setInUse("n1", DISK);
+        attachNothing();
+        awaitRefusal("second", "node n1 has it");
+        assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
+
+        cluster.edit(first, tree -> Json.child(tree, "status").put("phase", "Running"));
+        await().until(() -> cluster.committed(Resources.VOLUME_ATTACHMENTS).stream()
+                .allMatch(left -> left.header().terminating()));
+        awaitHolder("n1");
     }
 
     @Test
@@ -315,6 +349,7 @@ class VolumeAttachmentControllerTest {
     void aDriverWithoutAttachingGetsNoAttachment() {
         ResourceKey pod = pod("first", "n1");
         awaitAttachments("n1");
+        cluster.edit(pod, tree -> Json.child(tree, "status").put("phase", "Running"));
         attachNothing();
         awaitAttachments();
         cluster.remove(ResourceKey.clusterScoped(Resources.CSI_DRIVERS, DRIVER));

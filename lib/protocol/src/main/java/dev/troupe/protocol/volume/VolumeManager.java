@@ -50,10 +50,19 @@ public interface VolumeManager {
     default void reportVolumesInUseWith(Runnable reporter) {}
 
     /** A volume that cannot be mounted at the moment; callers retry. The message is for the FailedMount event. */
-    final class VolumeFailure extends RuntimeException {
+    sealed class VolumeFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         public VolumeFailure(String message) {
+            super(message);
+        }
+    }
+
+    /** The machine cannot take a further volume of a driver. Its pod must fail, so that another one starts elsewhere. */
+    final class AttachLimitExceeded extends VolumeFailure {
+        private static final long serialVersionUID = 1L;
+
+        public AttachLimitExceeded(String message) {
             super(message);
         }
     }

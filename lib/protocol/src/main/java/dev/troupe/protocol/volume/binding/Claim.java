@@ -94,7 +94,9 @@ public record Claim(
     /** Why the volume is not sufficient; empty if it is. */
     public String satisfies(Volume volume) {
         boolean isLargeEnough = volume.capacity().compareTo(request) >= 0;
-        return isLargeEnough && !volume.className().equals(className("")) ? "storageClassName does not match" : mismatch(volume);
+        return isLargeEnough && !volume.className().equals(className(""))
+                ? "storageClassName does not match"
+                : mismatch(volume);
     }
 
     /** As {@link #satisfies}, whatever its class is. */

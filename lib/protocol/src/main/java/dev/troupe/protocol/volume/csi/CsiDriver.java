@@ -21,16 +21,29 @@ public interface CsiDriver {
     final class Refusal extends IOException {
         private static final long serialVersionUID = 1L;
 
-        private final boolean isVolumeUnknown;
+        /** What the driver's error says about the call. */
+        public enum Kind {
+            UNKNOWN_VOLUME,
+            /** An argument is wrong or out of range: the same call will fail again. */
+            IMPOSSIBLE,
+            OTHER
+        }
 
-        public Refusal(String message, boolean isVolumeUnknown) {
+        private final Kind kind;
+
+        public Refusal(String message, Kind kind) {
             super(message);
-            this.isVolumeUnknown = isVolumeUnknown;
+            this.kind = kind;
         }
 
         /** Whether the driver says that the volume does not exist. */
         public boolean isVolumeUnknown() {
-            return isVolumeUnknown;
+            return kind == Kind.UNKNOWN_VOLUME;
+        }
+
+        /** Whether it is useless to repeat the call. */
+        public boolean isLasting() {
+            return kind != Kind.OTHER;
         }
     }
 

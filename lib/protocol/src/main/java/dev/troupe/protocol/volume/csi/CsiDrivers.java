@@ -9,4 +9,7 @@ public interface CsiDrivers {
     CsiDrivers NONE = _ -> Optional.empty();
 
     Optional<CsiDriver> find(String name);
+
+    /** Asks a driver soon how many volumes this node can have. Does not block. */
+    default void doubtLimit(String name) {}
 }
