@@ -28,6 +28,7 @@ import dev.troupe.authorization.Authorizer;
 import dev.troupe.authorization.HistoryPaths;
 import dev.troupe.authorization.Impersonation;
 import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.DebugFlags;
 import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.HealthMetrics;
 import dev.troupe.httpserver.MetricsAnswer;
@@ -45,6 +46,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -206,6 +208,9 @@ final class ApiHandler {
                 .whenComplete((found, failure) -> EventLoop.run(requestContext.context(), () -> {
                     request.resume();
                     try {
+                        if (failure != null) {
+                            throw new CompletionException(failure);
+                        }
                         if (found == null) {
                             throw ApiException.noSuchPath();
                         }
@@ -275,6 +280,10 @@ final class ApiHandler {
         }
         if (!GatewayPaths.node(info.path()).isEmpty()) {
             gateway.serve(info, requestContext, caller);
+            return;
+        }
+        if (DebugFlags.covers(info.path())) {
+            DebugFlags.serve(info.path(), requestContext);
             return;
         }
         if (HistoryPaths.covers(info.path())) {

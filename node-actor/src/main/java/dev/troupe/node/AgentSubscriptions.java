@@ -6,15 +6,16 @@ import dev.troupe.node.port.RuntimeEvent;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The sources of news that an agent follows until it stops. Confined to the agent; the listeners run on any thread. */
 final class AgentSubscriptions {
-    private static final Logger LOG = LoggerFactory.getLogger(AgentSubscriptions.class);
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(AgentSubscriptions.class), "node-agent");
 
     private final NodeAgent.Parts parts;
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -64,7 +65,7 @@ final class AgentSubscriptions {
             try {
                 subscription.close();
             } catch (Exception e) {
-                LOG.debug("closing a subscription", e);
+                FAILURES.warn("close", "a subscription", e);
             }
         }
     }

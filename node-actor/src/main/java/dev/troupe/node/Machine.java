@@ -6,6 +6,7 @@ import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.plan.node.NodeStatusPlan;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.usage.ControlGroupReader;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.volume.VolumeManager;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,9 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Reads the facts for the Node object from /proc, /sys and /etc. Blocks briefly. */
 final class Machine {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(Machine.class), "node-agent");
+
     /** Kubernetes' version skew rules apply to it: this agent behaves like a kubelet of that minor version. */
     static final String AGENT_VERSION = KubernetesVersion.RELEASE + "-troupe";
 
@@ -190,6 +194,7 @@ final class Machine {
         try (InputStream in = Files.newInputStream(file)) {
             return Long.parseLong(new String(in.readNBytes(LONGEST_NUMBER), StandardCharsets.US_ASCII).strip());
         } catch (IOException | NumberFormatException e) {
+            FAILURES.warn("read", file, e);
             return 0;
         }
     }

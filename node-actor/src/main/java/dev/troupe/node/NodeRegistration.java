@@ -7,6 +7,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.ObjectWriter;
 import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.plan.node.NodeRegistrationSpec;
 import dev.troupe.node.plan.node.NodeStatusPlan;
@@ -15,6 +16,7 @@ import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,12 +40,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Maintains the Node object of this machine: creates it at the start if it is missing, and writes its status when that
  * has changed. A Node that is deleted later stays deleted until the agent restarts, as with a kubelet.
  */
 final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(NodeRegistration.class), "node-agent");
+
     /** As a kubelet: the node must return soon after an outage of the API. */
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(7));
 
@@ -175,7 +182,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
             case NodeSeen seen -> compare(seen);
             case Wrote wrote -> {
                 if (wrote.failure() != null) {
-                    getContext().getLog().info("cannot write the Node object: {}", Failures.text(wrote.failure()));
+                    report("write", wrote.failure());
                     again(RETRIES.after(++failures));
                 } else if (wrote.written() != null) {
                     failures = 0;
@@ -215,6 +222,14 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         }
     }
 
+    private void report(String action, Throwable failure) {
+        if (ObjectWriter.isExpected(failure)) {
+            getContext().getLog().debug("cannot {} {}: {}", action, key, Failures.text(failure));
+        } else {
+            FAILURES.warn(action, key, failure);
+        }
+    }
+
     private void compare(NodeSeen seen) {
         Instant now = clock.instant();
         if (seen.node() == null) {
@@ -225,6 +240,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
                 ObjectNode node = NodeStatusPlan.registration(seen.facts(), registration, now);
                 write(new WriteRequest.Create(key, node, options(now)));
             } else {
+                report("read", Objects.requireNonNull(seen.failure()));
                 again(RETRIES.after(++failures));
             }
             return;

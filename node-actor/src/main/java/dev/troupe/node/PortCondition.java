@@ -8,6 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -19,9 +20,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.LoggerFactory;
 
 /** Reports, as a condition of the Node, which ports this node's parts wait for and who uses them. */
 public final class PortCondition {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(PortCondition.class), "node-agent");
     private static final String TYPE = NodeKeys.PORTS_TAKEN;
 
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
@@ -49,11 +53,16 @@ public final class PortCondition {
                                 .map(StoredObject::tree)
                                 .flatMap(tree -> patch(tree, taken.get(), clock.instant()))
                                 .ifPresent(patch -> objects.write(new WriteRequest.Patch(
-                                        key,
-                                        "status",
-                                        WriteRequest.PatchType.STRATEGIC,
-                                        Json.write(patch),
-                                        WriteOptions.internal("node-agent", clock.instant())))),
+                                                key,
+                                                "status",
+                                                WriteRequest.PatchType.STRATEGIC,
+                                                Json.write(patch),
+                                                WriteOptions.internal("node-agent", clock.instant())))
+                                        .whenComplete((_, failure) -> {
+                                            if (failure != null) {
+                                                FAILURES.warn("report the taken ports of", key, failure);
+                                            }
+                                        })),
                         system.executionContext());
     }
 

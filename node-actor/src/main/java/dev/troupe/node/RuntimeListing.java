@@ -15,6 +15,7 @@ import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxSummary;
+import dev.troupe.protocol.log.FailureLog;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,9 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.LoggerFactory;
 
 /** The sandboxes and containers of one node's pods in the runtime. */
 record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(RuntimeListing.class), "node-agent");
 
     /** Asks the runtime, and counts what it finds in the metrics. */
     static CompletionStage<RuntimeListing> of(ContainerRuntime runtime, String nodeName) {
@@ -35,7 +39,12 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
                     AgentMetrics.listed(nodeName, sandboxes, containers);
                     return new RuntimeListing(sandboxes, containers);
                 })
-                .whenComplete((_, _) -> AgentMetrics.relisted(System.nanoTime() - begin));
+                .whenComplete((_, failure) -> {
+                    AgentMetrics.relisted(System.nanoTime() - begin);
+                    if (failure != null) {
+                        FAILURES.warn("list", "the containers", failure);
+                    }
+                });
     }
 
     /** States by id, grouped by the pod's uid. */
@@ -58,7 +67,11 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
                 .update(containers.stream().map(RuntimeListing::instance).toList());
         for (ContainerSummary container : containers) {
             if (container.state() == ContainerState.RUNNING) {
-                rotation.check(container.id(), instance(container).log(paths), now);
+                rotation.check(container.id(), instance(container).log(paths), now)
+                        .exceptionally(failure -> {
+                            FAILURES.warn("rotate the log of container", container.id(), failure);
+                            return null;
+                        });
             }
         }
     }

@@ -20,12 +20,18 @@ final class ReadyFile {
      * Node object has the state of the previous run.
      */
     static void writeWhenReady(NodeConfig node, ChangeFeed feed, NodeAgentHandle agent) {
-        agent.ready().thenCompose(feed::await).thenRun(() -> {
-            try {
-                Files.writeString(node.readyFile(), Instant.now().toString());
-            } catch (IOException e) {
-                LOG.warn("cannot write {}: {}", node.readyFile(), Failures.text(e));
-            }
-        });
+        agent.ready()
+                .thenCompose(feed::await)
+                .thenRun(() -> {
+                    try {
+                        Files.writeString(node.readyFile(), Instant.now().toString());
+                    } catch (IOException e) {
+                        LOG.warn("cannot write {}: {}", node.readyFile(), Failures.text(e));
+                    }
+                })
+                .exceptionally(failure -> {
+                    LOG.warn("cannot wait until this node is ready: {}", Failures.text(failure));
+                    return null;
+                });
     }
 }

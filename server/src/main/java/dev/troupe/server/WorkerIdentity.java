@@ -1,5 +1,6 @@
 package dev.troupe.server;
 
+import dev.troupe.api.Failures;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import java.io.IOException;
@@ -12,12 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A worker's certificate: the newest in its folder. The first one, from joining, is {@code node.crt}; each renewal adds
  * its own pair of files, so that a crash between writing key and certificate leaves the previous pair.
  */
 final class WorkerIdentity implements Supplier<Identity> {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerIdentity.class);
     private static final String CERTIFICATE = ".crt";
     private static final String KEY = ".key";
     private static final String RENEWED = "node-";
@@ -64,6 +68,7 @@ final class WorkerIdentity implements Supplier<Identity> {
             identity.certificate().verify(authority.getPublicKey());
             return NodeIdentity.isPair(identity) ? Optional.of(identity) : Optional.empty();
         } catch (IOException | GeneralSecurityException unfit) {
+            LOG.warn("ignoring the certificate {}: {}", certificate, Failures.text(unfit));
             return Optional.empty();
         }
     }

@@ -1,6 +1,6 @@
 package dev.troupe.service;
 
-import dev.troupe.api.Failures;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.service.plan.PeerMachine;
 import java.time.Duration;
@@ -29,6 +29,7 @@ public final class Reachability {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "load-balancer");
     private static final long ANSWER_MILLIS = 1000;
 
     private final NodeLease lease;
@@ -99,7 +100,7 @@ public final class Reachability {
                         .toCompletableFuture()
                         .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                         .exceptionally(failure -> {
-                            LOG.debug("the control plane does not answer: {}", Failures.text(failure));
+                            FAILURES.warn("reach", "the control plane", failure);
                             return false;
                         })
                         .join();

@@ -19,6 +19,7 @@ import dev.troupe.httpserver.UpgradablePosts;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.MultiMap;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 /** Passes the requests for aggregated group versions on to their API servers. Thread-safe. */
 public final class Aggregator {
     private static final Logger LOG = LoggerFactory.getLogger(Aggregator.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "aggregator");
     private static final int UNAVAILABLE = 503;
     private static final long FORMER_MILLIS = 10 * 60_000;
     private static final String OPEN_API = "/openapi/v3";
@@ -160,6 +162,7 @@ public final class Aggregator {
         try {
             backends = backends(entry.api());
         } catch (ApiException noPods) {
+            FAILURES.warn("find a backend for", info.path(), noPods);
             requestContext.send(unavailable("service unavailable"));
             return true;
         }

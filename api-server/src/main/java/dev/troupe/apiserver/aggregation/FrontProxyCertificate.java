@@ -11,6 +11,7 @@ import dev.troupe.pki.RotationDeadline;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
@@ -25,12 +26,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates and renews the client certificate of the API servers for aggregated ones, and publishes its CA. The new CA is
  * published first, so that aggregated API servers trust it before they see its certificate.
  */
 public final class FrontProxyCertificate implements Reconciler<String> {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(FrontProxyCertificate.class), "front-proxy-certificate");
     private static final Duration LOOK_AGAIN = Duration.ofHours(12);
 
     /** Aggregated API servers watch the ConfigMap. */
@@ -140,6 +144,7 @@ public final class FrontProxyCertificate implements Reconciler<String> {
         try {
             return FrontProxy.of(secret.tree(), cipher);
         } catch (IllegalArgumentException foreign) {
+            FAILURES.warn("read", secret.key(), foreign);
             return null;
         }
     }

@@ -1,11 +1,14 @@
 package dev.troupe.apiserver.node;
 
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.kubeletapi.UsageSummary;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.node.NodeAccess;
@@ -37,6 +40,8 @@ final class NodeUsages implements ResourceMetrics {
     private static final String SUMMARY = "/stats/summary?" + UsageSummary.BRIEF + "=true";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeUsages.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "resource-metrics");
+    private static final int NOT_MEASURED_YET = 503;
 
     private final String self;
     private final NodeAccess local;
@@ -91,7 +96,11 @@ final class NodeUsages implements ResourceMetrics {
                 .copy()
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> {
-                    LOG.debug("{} reports no usage", node, failure);
+                    if (Failures.cause(failure) instanceof ApiException refusal && refusal.code() == NOT_MEASURED_YET) {
+                        LOG.debug("{} reports no usage: {}", node, refusal.text());
+                    } else {
+                        FAILURES.warn("get the usage of node", node, failure);
+                    }
                     return Optional.empty();
                 });
     }

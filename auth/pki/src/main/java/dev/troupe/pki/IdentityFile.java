@@ -1,16 +1,21 @@
 package dev.troupe.pki;
 
+import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * A certificate and its key in two files, which may be renewed at any time, by this process or another. Thread-safe.
  */
 public final class IdentityFile implements Supplier<Identity> {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(IdentityFile.class), "certificates");
+
     private final Path certificate;
     private final Path key;
     private volatile Read last;
@@ -51,7 +56,7 @@ public final class IdentityFile implements Supplier<Identity> {
                 }
             }
         } catch (IOException | UncheckedIOException unreadable) {
-            return known.identity();
+            FAILURES.warn("read", "the renewed certificate", unreadable);
         }
         return known.identity();
     }

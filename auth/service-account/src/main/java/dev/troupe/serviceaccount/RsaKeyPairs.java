@@ -1,5 +1,6 @@
 package dev.troupe.serviceaccount;
 
+import dev.troupe.api.Failures;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -11,9 +12,13 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.Base64;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** New RSA keys. To find one takes a starting JVM more than a second of processor time, and OpenSSL a tenth of it. */
 final class RsaKeyPairs {
+    private static final Logger LOG = LoggerFactory.getLogger(RsaKeyPairs.class);
+
     private RsaKeyPairs() {}
 
     static KeyPair generate(int bits) throws GeneralSecurityException {
@@ -21,6 +26,7 @@ final class RsaKeyPairs {
             return parse(Subprocess.output(
                     "openssl", "genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:" + bits));
         } catch (IOException | IllegalArgumentException | InvalidKeySpecException withoutOpenSsl) {
+            LOG.debug("generating a key without openssl: {}", Failures.text(withoutOpenSsl));
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(bits);
             return generator.generateKeyPair();

@@ -5,7 +5,9 @@ import dev.troupe.cli.local.LocalDatabase;
 import dev.troupe.host.network.ProxyRules;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.journal.StartProgress;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.server.NodeServer;
+import dev.troupe.server.logging.LogSetup;
 import dev.troupe.server.logging.NodeLogEncoder;
 import dev.troupe.server.settings.NodeFile;
 import dev.troupe.server.tracing.TracingSettings;
@@ -40,6 +42,8 @@ public final class NodeRunCommand implements Callable<Integer> {
         Config config = NodeFile.checkedSettings(file, warnings::add);
         try {
             NodeLogEncoder.configure(config);
+            LogSetup.applyLevel(config, warnings::add);
+            Runtime.getRuntime().addShutdownHook(new Thread(FailureLog::processStops, "troupe-log"));
             ProxyRules.excludeCluster(insideCluster(config));
             // troupe up prints the lines of this logger.
             warnings.forEach(

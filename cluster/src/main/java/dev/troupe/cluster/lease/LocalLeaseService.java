@@ -1,6 +1,7 @@
 package dev.troupe.cluster.lease;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeLeaseService;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,9 +11,13 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.slf4j.LoggerFactory;
 
 /** Renews workers' leases through this control node's renewer. */
 public final class LocalLeaseService implements NodeLeaseService {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(LocalLeaseService.class), "node-lease");
+
     /** Shorter than a worker's timeout, so that it receives a refusal. */
     private static final Duration TIMEOUT = Duration.ofMillis(800);
 
@@ -40,6 +45,7 @@ public final class LocalLeaseService implements NodeLeaseService {
                         TIMEOUT,
                         system.scheduler())
                 .exceptionally(refused -> {
+                    FAILURES.warn("renew the lease of", node, refused);
                     throw new CompletionException(
                             ApiException.unavailable("too few control nodes agreed to renew the lease of " + node, 1));
                 });

@@ -1,6 +1,7 @@
 package dev.troupe.cluster.membership;
 
 import dev.troupe.protocol.WireMessage;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.adapter.LinkAnnouncer;
@@ -29,6 +30,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The address of the API that moves between the control nodes. One of these actors runs on each control node. The
@@ -41,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * announcement for some time.
  */
 public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(ApiVirtualIp.class), "api-address");
+
     static final ServiceKey<Command> KEY = WireMessage.serviceKey("troupe-shared-address");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -229,7 +234,12 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     private void drain() {
         if (handingOver && !draining) {
             draining = true;
-            getContext().pipeToSelf(drain.get(), (done, failure) -> new Drained());
+            getContext().pipeToSelf(drain.get(), (done, failure) -> {
+                if (failure != null) {
+                    FAILURES.warn("drain", "the API's connections", failure);
+                }
+                return new Drained();
+            });
         }
     }
 

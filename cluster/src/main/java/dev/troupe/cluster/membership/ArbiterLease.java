@@ -1,6 +1,7 @@
 package dev.troupe.cluster.membership;
 
 import dev.troupe.persistence.Persistence;
+import dev.troupe.protocol.log.FailureLog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which side of a network partition continues: the one with more than half of the control nodes, without asking
@@ -20,6 +22,8 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
  * the database chooses. A smaller side never. Pekko's split brain resolver calls this (strategy lease-majority).
  */
 public final class ArbiterLease extends Lease {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(ArbiterLease.class), "arbiter");
+
     private final LeaseSettings settings;
     private final ExtendedActorSystem system;
     private volatile boolean held;
@@ -112,6 +116,7 @@ public final class ArbiterLease extends Lease {
                         held = false;
                         return true;
                     } catch (SQLException e) {
+                        FAILURES.warn("release the lease", settings.leaseName(), e);
                         return false; // it ends by itself
                     }
                 },

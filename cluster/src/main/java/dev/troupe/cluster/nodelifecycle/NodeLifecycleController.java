@@ -1,6 +1,7 @@
 package dev.troupe.cluster.nodelifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.cluster.lease.LeaseSettings;
@@ -31,12 +32,16 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records the reachability of nodes in the conditions and taints of Node objects. Fences lost nodes. A key is a Node or
  * a pod; {@link LostNodePods} handles the pods. One instance runs on each control node; one of them acts.
  */
 public final class NodeLifecycleController implements Reconciler<ResourceKey> {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycleController.class);
+
     static final String COMPONENT = "node-controller";
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
@@ -136,7 +141,10 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
      * the node to update, locations could not be looked up until the coordinator's successor runs.
      */
     private void keepLocated(ResourceKey key) {
-        context.objects().get(key).whenComplete((found, unanswered) -> {});
+        context.objects().get(key).exceptionally(unanswered -> {
+            LOG.debug("cannot locate {}: {}", key, Failures.text(unanswered));
+            return null;
+        });
     }
 
     /** Compares a Node object with the actual state of the node. */

@@ -3,6 +3,7 @@ package dev.troupe.controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows resources for an actor: sends all existing objects, then a message that these are complete, then changes. It
@@ -19,6 +21,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * changes. Thread-safe.
  */
 public final class Informer implements AutoCloseable {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(Informer.class), "informer");
+
     private final ChangeFeed feed;
     private final Consumer<Event> events;
     private final List<FeedFilter> filters = new ArrayList<>();
@@ -101,13 +105,14 @@ public final class Informer implements AutoCloseable {
             if (failure == null) {
                 caughtUp();
             } else {
-                retry();
+                retry(failure);
             }
         });
     }
 
-    private synchronized void retry() {
+    private synchronized void retry(Throwable failure) {
         if (!closed) {
+            FAILURES.warn("catch up with", "the change feed", failure);
             long pause = BackOff.USUAL.after(++failures).toMillis();
             CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS).execute(this::catchUp);
         }

@@ -6,6 +6,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
@@ -23,6 +24,7 @@ public final class ObjectWriter {
     private final Controller.Context context;
     private final String component;
     private final UserInfo caller;
+    private final FailureLog failures;
 
     /**
      * @param component the name of the controller's service account and role, also the manager in managedFields
@@ -31,6 +33,7 @@ public final class ObjectWriter {
         this.context = context;
         this.component = component;
         this.caller = UserInfo.controller(component);
+        this.failures = new FailureLog(LOG, component);
     }
 
     public CompletionStage<WriteResponse> create(ResourceKey key, ObjectNode object) {
@@ -95,8 +98,10 @@ public final class ObjectWriter {
 
     private CompletionStage<WriteResponse> write(WriteRequest request) {
         return context.objects().write(request).whenComplete((written, refused) -> {
-            if (refused != null) {
-                LOG.debug("{}: writing {} failed: {}", component, request.key(), Failures.text(refused));
+            if (refused != null && isExpected(refused)) {
+                LOG.debug("{}: cannot write {}: {}", component, request.key(), Failures.text(refused));
+            } else if (refused != null) {
+                failures.warn("write", request.key(), refused);
             }
         });
     }
@@ -109,6 +114,12 @@ public final class ObjectWriter {
     public static ApiException refusal(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         return cause instanceof ApiException refusal ? refusal : ApiException.internal(Failures.text(cause));
+    }
+
+    /** Whether a request has only lost a race with another writer, as happens in a healthy cluster. */
+    public static boolean isExpected(Throwable failure) {
+        ApiException refusal = refusal(failure);
+        return gone(refusal) || namespaceEnds(refusal);
     }
 
     /** The namespace is being deleted and takes no new objects. */

@@ -6,6 +6,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.Controller.SelfChanged;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.protocol.time.DurationLimits;
@@ -25,6 +26,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor of every controller: it follows the change feed and reconciles the changed keys, each with its own
@@ -34,6 +37,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * @param <K> identifies an object, or a group of objects that are reconciled together
  */
 public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Message> {
+    private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
+
     /** Limit of concurrent reconciliations, so that a start does not overload the journal. */
     private static final int AT_ONCE = 64;
 
@@ -44,6 +49,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private final Reconciler<K> reconciler;
     private final WorkQueue<K> queue;
     private final Informer informer;
+    private final FailureLog failures;
     private final ViewProgress view = new ViewProgress();
     /** Reconciliations whose writes are not in the view yet. */
     private final Map<K, ReconcileResult> unseen = new HashMap<>();
@@ -93,6 +99,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         this.context = context;
         this.timers = timers;
         this.reconciler = reconciler;
+        this.failures = new FailureLog(LOG, reconciler.name());
         this.queue = new WorkQueue<>(reconciler.name(), BackOff.USUAL, context.clock());
         ActorRef<Message> me = actor.getSelf();
         this.informer = Informer.create(context.feed(), event -> me.tell(new Heard(event)));
@@ -170,9 +177,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         try {
             reconciler.changed(change, queue::add);
         } catch (RuntimeException e) {
-            getContext()
-                    .getLog()
-                    .warn("cannot parse {}, ignoring its change: {}", change.object(), Failures.text(e), e);
+            failures.warn("parse", change.object().key(), e);
         }
     }
 
@@ -229,7 +234,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             ActorRef<Message> me = getContext().getSelf();
             reconcile(key)
                     .whenComplete((result, failure) ->
-                            me.tell(new Reconciled(key, failure == null ? result : ReconcileResult.FAILED)));
+                            me.tell(new Reconciled(key, failure == null ? result : failed(key, failure))));
         }
         Duration wait = queue.untilDue();
         if (wait != null) {
@@ -250,8 +255,17 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         try {
             return reconciler.reconcile(key);
         } catch (RuntimeException e) {
-            getContext().getLog().warn("Reconciling {} failed: {}", key, Failures.text(e), e);
-            return CompletableFuture.completedFuture(ReconcileResult.FAILED);
+            return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Called on any thread. */
+    private ReconcileResult failed(K key, Throwable failure) {
+        if (ObjectWriter.isExpected(failure)) {
+            LOG.debug("{}: cannot reconcile {}: {}", reconciler.name(), key, Failures.text(failure));
+        } else {
+            failures.warn("reconcile", key, failure);
+        }
+        return ReconcileResult.FAILED;
     }
 }

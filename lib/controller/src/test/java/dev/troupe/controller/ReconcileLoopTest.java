@@ -3,6 +3,10 @@ package dev.troupe.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -11,7 +15,9 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.Metrics;
 import dev.troupe.testkit.RecordedEvents;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +26,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A controller that creates a Secret of the same name for each ConfigMap. */
 class ReconcileLoopTest {
@@ -34,6 +42,7 @@ class ReconcileLoopTest {
             new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system());
     private final List<String> views = new CopyOnWriteArrayList<>();
     private final AtomicInteger refusals = new AtomicInteger();
+    private volatile RuntimeException failure = new IllegalStateException("refused");
 
     @AfterEach
     void stop() {
@@ -63,7 +72,7 @@ class ReconcileLoopTest {
                 return CompletableFuture.completedFuture(ReconcileResult.NOTHING);
             }
             if (refusals.getAndDecrement() > 0) {
-                return CompletableFuture.failedFuture(new IllegalStateException("refused"));
+                return CompletableFuture.failedFuture(failure);
             }
             return writer.create(copy, object("Secret", key.name())).thenApply(ReconcileResult::wrote);
         }
@@ -106,6 +115,56 @@ class ReconcileLoopTest {
         }
         await().untilAsserted(() -> assertThat(copies()).hasSize(50));
         assertThat(views).filteredOn(view -> view.endsWith("lacks")).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void logsTheCauseOfAFailedStageOnceAndCountsItsRepeats() {
+        Copies copies = new Copies();
+        double before = Metrics.value("troupe_failures", "component", copies.name());
+        failure = new IllegalStateException("out of ink");
+        refusals.set(3);
+        createOriginal("stubborn");
+
+        List<String> warnings = warningsOf(ReconcileLoop.class, () -> {
+            actors.spawn(ReconcileLoop.create(context, copies));
+            await().untilAsserted(() -> assertThat(copies()).containsExactly("stubborn"));
+        });
+
+        assertThat(warnings).containsExactly("copies: cannot reconcile configmaps/default/stubborn: out of ink");
+        assertThat(Metrics.value("troupe_failures", "component", copies.name())).isEqualTo(before + 3);
+    }
+
+    @Test
+    void logsARefusedWriteButNoConflict() {
+        ResourceKey key = new ResourceKey(ORIGINALS, "default", "twice");
+        ObjectWriter writer = new ObjectWriter(context, "root-ca-cert-publisher");
+        createOriginal("twice");
+
+        List<String> warnings = warningsOf(ObjectWriter.class, () -> {
+            assertThat(writer.create(key, object("ConfigMap", "twice"))).failsWithin(Duration.ofMinutes(1));
+            assertThat(writer.deleteNow(new ResourceKey(COPIES, "default", "forbidden"), "uid"))
+                    .failsWithin(Duration.ofMinutes(1));
+        });
+
+        assertThat(warnings)
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .startsWith("root-ca-cert-publisher: cannot write secrets/default/forbidden: ");
+    }
+
+    private static List<String> warningsOf(Class<?> source, Runnable work) {
+        Logger logger = (Logger) LoggerFactory.getLogger(source);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            work.run();
+        } finally {
+            logger.detachAppender(lines);
+        }
+        return lines.list.stream()
+                .filter(line -> line.getLevel() == Level.WARN)
+                .map(ILoggingEvent::getFormattedMessage)
+                .toList();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.api.Failures;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.MountPoint;
 import dev.troupe.host.process.ProcessExit;
@@ -77,7 +78,7 @@ final class ContainerdCleanup {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(NETWORK_RESULTS, "*-" + sandboxId + "-*")) {
             files.forEach(ContainerdCleanup::removeFile);
         } catch (IOException e) {
-            LOG.debug("cannot list {}", NETWORK_RESULTS, e);
+            LOG.warn("cannot list {}: {}", NETWORK_RESULTS, Failures.text(e));
         }
     }
 
@@ -85,7 +86,7 @@ final class ContainerdCleanup {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            LOG.debug("cannot remove {}", file, e);
+            LOG.warn("cannot remove {}: {}", file, Failures.text(e));
         }
     }
 

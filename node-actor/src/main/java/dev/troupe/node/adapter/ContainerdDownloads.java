@@ -1,6 +1,6 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.api.Failures;
+import dev.troupe.protocol.log.FailureLog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ContainerdDownloads implements BooleanSupplier {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerdDownloads.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
     private static final String CONTENT = "io.containerd.content.v1.content";
 
     private final Path folder;
@@ -41,7 +42,7 @@ final class ContainerdDownloads implements BooleanSupplier {
         try {
             return !sizes.equals(before) || isUnpacking();
         } catch (IOException e) {
-            LOG.debug("cannot tell whether containerd unpacks an image: {}", Failures.text(e));
+            FAILURES.warn("tell", "whether containerd unpacks an image", e);
             return true;
         }
     }

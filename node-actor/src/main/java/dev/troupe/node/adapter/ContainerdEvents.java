@@ -9,6 +9,7 @@ import dev.troupe.node.adapter.containerd.TaskExit;
 import dev.troupe.node.adapter.containerd.TaskOOM;
 import dev.troupe.node.port.ContainerRuntime.Subscription;
 import dev.troupe.node.port.RuntimeEvent;
+import dev.troupe.protocol.log.FailureLog;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -32,6 +33,7 @@ final class ContainerdEvents implements Subscription {
     static final String CRI_NAMESPACE = "k8s.io";
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerdEvents.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
     private static final Metadata.Key<String> NAMESPACE_HEADER =
             Metadata.Key.of("containerd-namespace", Metadata.ASCII_STRING_MARSHALLER);
     private static final long RETRY_MILLIS = 250;
@@ -143,7 +145,7 @@ final class ContainerdEvents implements Subscription {
         @Override
         public void onError(Throwable thrown) {
             if (!closed) {
-                LOG.debug("containerd's event stream failed", thrown);
+                FAILURES.warn("follow", "containerd's events", thrown);
                 again();
             }
         }

@@ -1,5 +1,6 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.api.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class ControlGroups {
                     .filter(Files::isDirectory)
                     .toList();
         } catch (IOException e) {
-            LOG.debug("cannot list the control groups", e);
+            LOG.warn("cannot list the control groups: {}", Failures.text(e));
             return List.of();
         }
     }

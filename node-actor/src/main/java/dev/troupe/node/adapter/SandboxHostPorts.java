@@ -8,6 +8,7 @@ import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxStatus;
 import dev.troupe.node.port.SandboxSummary;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
 import dev.troupe.protocol.network.HostPorts.HostPort;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SandboxHostPorts {
     private static final Logger LOG = LoggerFactory.getLogger(SandboxHostPorts.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
 
     /** Entries of the form {@code tcp/192.0.2.1/8080/80}, the address often empty, joined by commas. */
     static final String ANNOTATION = "runtime.troupe.dev/host-ports";
@@ -86,7 +88,10 @@ final class SandboxHostPorts {
         RuntimeFailure failure =
                 new RuntimeFailure(RuntimeFailure.Kind.OTHER, what + " the sandbox: " + Failures.text(thrown), thrown);
         return runtime.removePodSandbox(sandboxId)
-                .handle((_, _) -> sandboxId)
+                .exceptionally(notRemoved -> {
+                    FAILURES.warn("remove sandbox", sandboxId, notRemoved);
+                    return null;
+                })
                 .thenCompose(_ -> CompletableFuture.failedFuture(failure));
     }
 
@@ -124,7 +129,12 @@ final class SandboxHostPorts {
         List<HostPort> ports = read(sandbox.annotations().getOrDefault(ANNOTATION, ""));
         return runtime.podSandboxStatus(sandbox.id())
                 .thenApply(status -> forwarding(status, ports))
-                .exceptionally(_ -> Optional.empty())
+                .exceptionally(failure -> {
+                    if (!RuntimeFailure.isNotFound(failure)) {
+                        FAILURES.warn("restore the host ports of sandbox", sandbox.id(), failure);
+                    }
+                    return Optional.empty();
+                })
                 .toCompletableFuture();
     }
 

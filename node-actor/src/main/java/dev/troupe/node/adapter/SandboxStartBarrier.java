@@ -1,24 +1,25 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.NamespaceModes;
+import dev.troupe.node.port.RuntimeFailure;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxStatus;
 import dev.troupe.node.port.SandboxSummary;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.PodStartBarrier;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports a pod's address to the guard as soon as its sandbox has one and before any container starts. */
 final class SandboxStartBarrier {
-    private static final Logger LOG = LoggerFactory.getLogger(SandboxStartBarrier.class);
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(SandboxStartBarrier.class), "node-agent");
 
     private final ContainerRuntime runtime;
     private final PodStartBarrier guard;
@@ -55,7 +56,9 @@ final class SandboxStartBarrier {
     }
 
     private static @Nullable Void passed(Throwable failure) {
-        LOG.debug("cannot report a sandbox's address: {}", Failures.text(failure));
+        if (!RuntimeFailure.isNotFound(failure)) {
+            FAILURES.warn("report", "a sandbox's address", failure);
+        }
         return null;
     }
 

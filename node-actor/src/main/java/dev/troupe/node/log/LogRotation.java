@@ -1,6 +1,7 @@
 package dev.troupe.node.log;
 
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,9 +12,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.LoggerFactory;
 
 /** Limits the size of logs: rotates a log that is too large and deletes its oldest parts. */
 public final class LogRotation {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(LogRotation.class), "node-agent");
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -44,6 +47,7 @@ public final class LogRotation {
             throw new UncheckedIOException(e);
         }
         return runtime.reopenContainerLog(containerId).exceptionally(failure -> {
+            FAILURES.warn("reopen", log, failure);
             moveBack(moved, log);
             return null;
         });

@@ -8,6 +8,7 @@ import dev.troupe.node.plan.image.PullSecrets;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ImageFacts;
+import dev.troupe.protocol.log.FailureLog;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /** Ensures that images are present, as their pull policies require. */
 final class ImageSteps {
     private static final Logger LOG = LoggerFactory.getLogger(ImageSteps.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
 
     /** How long the runtime may go on with a pull that is cancelled. */
     private static final long CANCEL_SECONDS = 5;
@@ -165,7 +167,10 @@ final class ImageSteps {
                     return runtime.pullImage(ImageNames.withTag(image), credential == null ? null : credential.auth());
                 })
                 .thenCompose(ref -> runtime.imageStatus(ref)
-                        .exceptionally(failure -> Optional.empty())
+                        .exceptionally(failure -> {
+                            FAILURES.warn("inspect the pulled image", image, failure);
+                            return Optional.empty();
+                        })
                         .thenApplyAsync(
                                 facts -> {
                                     String id = facts.map(ImageFacts::id).orElse(ref);
@@ -177,7 +182,10 @@ final class ImageSteps {
                                 },
                                 blocking));
         return from + 1 < credentials.size()
-                ? done.exceptionallyCompose(failure -> pull(need, credentials, from + 1))
+                ? done.exceptionallyCompose(failure -> {
+                    LOG.info("cannot pull {}, trying the next credential: {}", image, Failures.text(failure));
+                    return pull(need, credentials, from + 1);
+                })
                 : done;
     }
 }

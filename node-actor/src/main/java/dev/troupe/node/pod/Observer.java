@@ -8,9 +8,11 @@ import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerStatus;
 import dev.troupe.node.port.ContainerSummary;
+import dev.troupe.node.port.RuntimeFailure;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxStatus;
 import dev.troupe.node.port.SandboxSummary;
+import dev.troupe.protocol.log.FailureLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Observer {
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
 
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
@@ -55,9 +58,18 @@ final class Observer {
                 .thenCompose(listed -> details(listed, killing))
                 .whenComplete((seen, failure) -> {
                     if (failure != null) {
-                        LOG.info("cannot observe pod {}: {}", labels.get(Labels.POD_UID), Failures.text(failure));
+                        report(failure);
                     }
                 });
+    }
+
+    private void report(Throwable failure) {
+        String uid = labels.getOrDefault(Labels.POD_UID, "");
+        if (RuntimeFailure.isNotFound(failure)) {
+            LOG.debug("a part of pod {} was removed during its observation: {}", uid, Failures.text(failure));
+        } else {
+            FAILURES.warn("observe pod", uid, failure);
+        }
     }
 
     private record Listed(List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {}

@@ -1,5 +1,6 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.api.Failures;
 import dev.troupe.node.plan.eviction.OomVictims;
 import dev.troupe.node.port.LinuxResources;
 import java.io.IOException;
@@ -12,12 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The control groups of pods, between the agent's own group and those of the containers. The runtime creates and
  * removes the containers' groups; the agent manages the pods'. Every method blocks.
  */
 public final class PodCgroups {
+    private static final Logger LOG = LoggerFactory.getLogger(PodCgroups.class);
     private static final List<String> CONTROLLERS = List.of("+cpu", "+memory", "+pids");
     private static final int BUSY_RETRIES = 20;
     private static final long BUSY_RETRY_MILLIS = 10;
@@ -175,7 +179,7 @@ public final class PodCgroups {
             } catch (IOException e) {
                 // A controller may not be available to child groups; then its limit is not enforced for the pod as a
                 // whole, but still for each container.
-                continue;
+                LOG.debug("cannot enable {} in {}: {}", controller, group, Failures.text(e));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.troupe.node.port;
 
+import dev.troupe.api.Failures;
 import org.jspecify.annotations.Nullable;
 
 /** The runtime refused a call or could not be reached. Its own message is suitable for an event or a status. */
@@ -31,6 +32,11 @@ public final class RuntimeFailure extends RuntimeException {
     public RuntimeFailure(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;
+    }
+
+    /** Whether a call has failed because its sandbox, container or image does not exist. */
+    public static boolean isNotFound(Throwable failure) {
+        return Failures.cause(failure) instanceof RuntimeFailure refusal && refusal.kind == Kind.NOT_FOUND;
     }
 
     public Kind kind() {

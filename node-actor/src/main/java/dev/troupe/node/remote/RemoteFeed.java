@@ -9,6 +9,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.trace.Tracing;
@@ -20,12 +21,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The change feed of a worker: its Node, its pods and what these refer to, as a control node sends them. */
 public final class RemoteFeed implements ChangeFeed {
-    private static final Logger LOG = LoggerFactory.getLogger(RemoteFeed.class);
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(RemoteFeed.class), "node-agent");
     private static final int CATCH_UP_SECONDS = 5;
 
     private final RemoteObjectCache mirror = new RemoteObjectCache();
@@ -120,7 +120,7 @@ public final class RemoteFeed implements ChangeFeed {
         CompletableFuture<Void> reached = waitFor(revision);
         // The head arrives once a second; a caller that waits for it requests it.
         committedHead.get().exceptionally(unreachable -> {
-            LOG.debug("cannot get the head from a control node: {}", Failures.text(unreachable));
+            FAILURES.warn("get the latest revision from", "a control node", unreachable);
             return 0L;
         });
         return reached;

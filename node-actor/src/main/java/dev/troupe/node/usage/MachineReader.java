@@ -1,5 +1,6 @@
 package dev.troupe.node.usage;
 
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.metrics.NodeStats;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,9 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /** Reads what the machine and single processes use, from /proc. Blocks briefly. */
 public final class MachineReader {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(MachineReader.class), "node-agent");
+
     /** The kernel's unit for processor time in /proc, the same on every architecture that Java supports. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
@@ -66,6 +71,7 @@ public final class MachineReader {
             long workingSet = Math.max(0, used - bytes(memory, "Inactive(file)"));
             return Optional.of(new Counters(now, ticks * NANOS_PER_TICK, workingSet, details));
         } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
+            FAILURES.warn("read the machine's usage from", proc, e);
             return Optional.empty();
         }
     }

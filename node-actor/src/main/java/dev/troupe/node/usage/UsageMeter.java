@@ -9,6 +9,7 @@ import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerStats;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.metrics.ContainerUsage;
 import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
@@ -47,6 +48,7 @@ public final class UsageMeter {
     private static final Duration FRESH_MAX = INTERVAL.multipliedBy(2);
     private static final long RUNTIME_SECONDS = 5;
     private static final Logger LOG = LoggerFactory.getLogger(UsageMeter.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
 
     private final NodeAgentSettings settings;
     private final ContainerRuntime runtime;
@@ -154,7 +156,7 @@ public final class UsageMeter {
                     .orTimeout(RUNTIME_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
-            LOG.debug("the runtime reports no usage", e);
+            FAILURES.warn("get the usage of", "containers", e);
             return List.of();
         }
     }

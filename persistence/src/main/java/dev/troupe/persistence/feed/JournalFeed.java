@@ -11,6 +11,7 @@ import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.trace.TraceSpan;
 import dev.troupe.protocol.trace.Tracing;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class JournalFeed implements ChangeFeed, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalFeed.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "change-feed");
     private static final long OUTAGE_RETRY_MILLIS = 200;
     private static final long UNREADABLE_RETRY_MILLIS = 10_000;
     private static final long NO_HOLE = -1;
@@ -311,8 +313,8 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
                 accept(rows);
             });
         } catch (SQLException e) {
-            // The outage is already reported; the gap stays until the database answers. Or the query was too large, so
-            // use a smaller one.
+            // The gap stays until the database answers. Perhaps the query was too large, so use a smaller one.
+            FAILURES.warn("read the rows after revision", after, e);
             readRows = Math.max(1, limit / 2);
             readAgainAfter(OUTAGE_RETRY_MILLIS);
         } catch (RuntimeException e) {

@@ -2,17 +2,21 @@ package dev.troupe.persistence.feed;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.persistence.journal.JournalReader;
+import dev.troupe.protocol.log.FailureLog;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the committed head from the database. Concurrent requests share a query, but never one that started before the
  * request.
  */
 final class RevisionReader {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(RevisionReader.class), "change-feed");
     private static final int RETRY_AFTER_SECONDS = 1;
 
     private final JournalReader reader;
@@ -45,6 +49,7 @@ final class RevisionReader {
                 long head = reader.head();
                 asking.forEach(future -> future.complete(head));
             } catch (SQLException e) {
+                FAILURES.warn("read", "the latest revision", e);
                 ApiException unavailable =
                         ApiException.unavailable("the database does not answer", RETRY_AFTER_SECONDS);
                 asking.forEach(future -> future.completeExceptionally(unavailable));

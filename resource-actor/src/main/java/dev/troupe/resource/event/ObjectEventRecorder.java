@@ -3,7 +3,9 @@ package dev.troupe.resource.event;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -16,12 +18,15 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records events as objects. If the same event about the same object occurs again within an hour, its count is
  * increased. Events that cannot be written are dropped, as in Kubernetes.
  */
 public final class ObjectEventRecorder implements EventRecorder {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(ObjectEventRecorder.class), "event-recorder");
     private static final UserInfo CALLER = UserInfo.controller("event-recorder");
     private static final int REMEMBERED = 4096;
 
@@ -78,6 +83,9 @@ public final class ObjectEventRecorder implements EventRecorder {
             }
         }
         objects.write(request).exceptionally(failure -> {
+            if (!ObjectWriter.isExpected(failure)) {
+                FAILURES.warn("record an event of", regarding.key(), failure);
+            }
             forget(same);
             return null;
         });

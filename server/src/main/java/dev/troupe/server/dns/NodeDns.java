@@ -56,10 +56,13 @@ public final class NodeDns {
     public static ClusterDns start(ActorSystem<?> system, DnsSettings settings, TakenPorts taken) {
         NodeDns node = new NodeDns(settings, StandInProcess.of(system.settings().config()));
         if (node.standIn.running().isPresent()) {
-            node.dns.completion().thenRunAsync(() -> node.takeOver(taken), node.thread);
+            node.dns
+                    .completion()
+                    .thenRunAsync(() -> node.takeOver(taken), node.thread)
+                    .exceptionally(NodeDns::failed);
         } else {
             settings.serve(node.dns, taken);
-            node.dns.completion().thenRunAsync(node::keepStandIn, node.thread);
+            node.dns.completion().thenRunAsync(node::keepStandIn, node.thread).exceptionally(NodeDns::failed);
         }
         CoordinatedShutdown.get(system)
                 .addTask(
@@ -127,5 +130,10 @@ public final class NodeDns {
             LockSupport.parkNanos(LOOK_EVERY.toNanos());
         }
         return Done.getInstance();
+    }
+
+    private static @Nullable Void failed(Throwable failure) {
+        LOG.error("cannot set up the cluster's DNS server or its stand-in", failure);
+        return null;
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.service.plan.GratuitousArp;
 import dev.troupe.service.port.Announcer;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Addresses on the network interface that has a given address, announced by gratuitous ARP (RFC 5227, section 3). */
 public final class LinkAnnouncer implements Announcer {
     private static final Logger LOG = LoggerFactory.getLogger(LinkAnnouncer.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "load-balancer");
 
     /** Announcements may be lost like any packet. */
     private static final int TIMES = 3;
@@ -72,6 +74,7 @@ public final class LinkAnnouncer implements Announcer {
         try {
             return NetworkInterface.getByInetAddress(InetAddress.getByName(address));
         } catch (IOException e) {
+            FAILURES.warn("find the interface of", address, e);
             return null;
         }
     }
@@ -89,8 +92,10 @@ public final class LinkAnnouncer implements Announcer {
         }
         try {
             Subprocess.output("ip", "addr", "del", address + "/32", "dev", link.getName());
-        } catch (IOException notHeld) {
-            LOG.debug("cannot remove the address {}: {}", address, Failures.text(notHeld));
+        } catch (IOException e) {
+            if (link(address) != null) {
+                FAILURES.warn("remove the address", address, e);
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MulticastHeartbeats implements HeartbeatChannel {
     private static final Logger LOG = LoggerFactory.getLogger(MulticastHeartbeats.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "load-balancer");
     private static final InetAddress GROUP = InetAddress.ofLiteral("224.0.0.254");
     private static final byte[] HERE = "troupe beat 1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LEAVING = "troupe leave 1".getBytes(StandardCharsets.US_ASCII);
@@ -72,8 +74,7 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
         try {
             sender.send(ByteBuffer.wrap(leaving ? LEAVING : HERE), group);
         } catch (IOException e) {
-            // The other nodes notice it themselves.
-            LOG.debug("cannot send a heartbeat: {}", Failures.text(e));
+            FAILURES.warn("send a heartbeat to", group, e);
         }
     }
 
@@ -95,7 +96,7 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
             } catch (ClosedChannelException closed) {
                 return;
             } catch (IOException e) {
-                LOG.debug("cannot receive a heartbeat: {}", Failures.text(e));
+                FAILURES.warn("receive", "a heartbeat", e);
             }
         }
     }

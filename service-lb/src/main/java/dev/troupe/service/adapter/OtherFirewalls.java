@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The firewall rules of other programs in this process's network namespace: Docker and ufw by iptables, firewalld, and
@@ -22,6 +24,7 @@ import java.util.Optional;
  * @see <a href="https://docs.docker.com/engine/network/packet-filtering-firewalls/">Packet filtering and firewalls</a>
  */
 public final class OtherFirewalls {
+    private static final Logger LOG = LoggerFactory.getLogger(OtherFirewalls.class);
     private static final Path LEGACY_TABLES = Path.of("/proc/net/ip_tables_names");
     private static final String COMMENT = "troupe";
     private static final List<String> TRUSTED = List.of("firewall-cmd", "-q", "--zone=trusted");
@@ -135,6 +138,7 @@ public final class OtherFirewalls {
         try {
             return Subprocess.output(List.of(command), "");
         } catch (IOException e) {
+            LOG.debug("cannot run {}: {}", command[0], Failures.text(e));
             return "";
         }
     }

@@ -155,7 +155,6 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
     }
 
     private CompletionStage<ReconcileResult> allocate(ResourceKey address, ResourceKey service) {
-        return ClusterIpAllocator.take(parts, service, address.name())
-                .handle((done, failure) -> failure == null ? ReconcileResult.NOTHING : ReconcileResult.FAILED);
+        return ClusterIpAllocator.take(parts, service, address.name()).thenApply(taken -> ReconcileResult.NOTHING);
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.service.dns;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.PeerMachine;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DnsFailover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsFailover.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "dns");
     private static final long HEARTBEAT_MILLIS = 250;
     private static final int HEARTBEAT_BYTES = 1;
     private static final int FAREWELL_BYTES = 0;
@@ -124,7 +126,7 @@ public final class DnsFailover implements AutoCloseable {
                     ByteBuffer.allocate(bytes),
                     new InetSocketAddress(to.toInetAddress(), DnsFailoverScript.HEARTBEAT_PORT));
         } catch (IOException e) {
-            LOG.debug("cannot send a DNS heartbeat to {}: {}", to, Failures.text(e));
+            FAILURES.warn("send a heartbeat to", to, e);
         }
     }
 

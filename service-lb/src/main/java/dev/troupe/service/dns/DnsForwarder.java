@@ -1,5 +1,7 @@
 package dev.troupe.service.dns;
 
+import dev.troupe.api.Failures;
+import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
@@ -17,6 +20,7 @@ import org.xbill.DNS.Section;
 
 /** Forwards queries for names outside the cluster to other servers, and caches the responses for their TTL. */
 final class DnsForwarder {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(DnsForwarder.class), "dns");
     private static final int REMEMBERED = 10_000;
     private static final long LONGEST_SECONDS = 3600;
     private static final long NANOS = 1_000_000_000L;
@@ -55,10 +59,16 @@ final class DnsForwarder {
                 remember(key, said);
                 return answer(query, said, 0);
             } catch (IOException unreachable) {
-                // Try the next one.
+                FAILURES.warn("forward a query to", server, withoutQuestion(unreachable));
             }
         }
         return DnsAnswers.plain(query, Rcode.SERVFAIL);
+    }
+
+    /** The message of a timeout names the question, so each would be a cause of its own. */
+    private static String withoutQuestion(IOException failure) {
+        String text = Failures.text(failure);
+        return text.toLowerCase(Locale.ROOT).contains("timed out") ? "Timed out" : text;
     }
 
     private Optional<Remembered> remembered(String key) {

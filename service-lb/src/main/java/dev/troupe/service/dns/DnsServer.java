@@ -1,6 +1,7 @@
 package dev.troupe.service.dns;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.service.adapter.PortHolders.Port;
 import dev.troupe.service.adapter.PortHolders.Protocol;
 import dev.troupe.service.adapter.TakenPorts;
@@ -37,6 +38,7 @@ import org.xbill.DNS.Section;
 /** Answers DNS queries on one address by UDP and TCP (RFC 1035, 7766), each on its own virtual thread. */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "dns");
     private static final int LARGEST_BYTES = 65_535;
     private static final int PLAIN_BYTES = 512;
     private static final int IDLE_MILLIS = 10_000;
@@ -143,6 +145,9 @@ public final class DnsServer implements AutoCloseable {
             try {
                 datagrams.receive(packet);
             } catch (IOException e) {
+                if (!datagrams.isClosed()) {
+                    FAILURES.warn("receive", "a query", e);
+                }
                 continue;
             }
             if (!room.tryAcquire()) {
@@ -157,7 +162,9 @@ public final class DnsServer implements AutoCloseable {
                         datagrams.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
                     }
                 } catch (IOException e) {
-                    LOG.debug("cannot send a DNS response: {}", Failures.text(e));
+                    if (!datagrams.isClosed()) {
+                        FAILURES.warn("send a response to", packet.getSocketAddress(), e);
+                    }
                 }
             });
         }
@@ -188,7 +195,9 @@ public final class DnsServer implements AutoCloseable {
                     socket.close();
                 }
             } catch (IOException e) {
-                LOG.debug("cannot accept a DNS connection: {}", Failures.text(e));
+                if (!connections.isClosed()) {
+                    FAILURES.warn("accept", "a connection", e);
+                }
             }
         }
     }

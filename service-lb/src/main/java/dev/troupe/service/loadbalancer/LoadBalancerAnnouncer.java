@@ -9,6 +9,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.port.BalancerLink;
@@ -30,6 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adds the load balancers' addresses that are assigned to this node, and announces them by ARP. Nodes send each other
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * because every node forwards packets for every Service to its pods.
  */
 public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAnnouncer.Command> {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(LoadBalancerAnnouncer.class), "load-balancer");
     private static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
 
     private static final Duration BEAT = Duration.ofMillis(300);
@@ -142,7 +146,12 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
                 parts.beats().send(true);
                 underWay.handle((held, failure) -> held)
                         .thenRunAsync(addresses::removeAll, parts.blocking())
-                        .whenComplete((done, failure) -> leave.replyTo().tell(Done.getInstance()));
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                FAILURES.warn("remove", "the load balancer addresses", failure);
+                            }
+                            leave.replyTo().tell(Done.getInstance());
+                        });
             }
         }
     }

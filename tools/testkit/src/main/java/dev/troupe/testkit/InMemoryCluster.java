@@ -42,6 +42,7 @@ public final class InMemoryCluster implements ObjectClient, ChangeFeed {
     private final InstantSource clock;
     private volatile Function<WriteRequest, @Nullable ApiException> refusal = request -> null;
     private long revision;
+    private volatile boolean databaseAway;
 
     /** Decides the result of a write, as entities do in a real cluster. */
     public interface Rules {
@@ -203,7 +204,14 @@ public final class InMemoryCluster implements ObjectClient, ChangeFeed {
 
     @Override
     public CompletionStage<Long> catchUp() {
-        return feed.catchUp();
+        return databaseAway
+                ? CompletableFuture.failedFuture(ApiException.unavailable("the database does not answer", 1))
+                : feed.catchUp();
+    }
+
+    /** Makes {@link #catchUp} fail, or work again. */
+    public void setDatabaseAway(boolean away) {
+        databaseAway = away;
     }
 
     @Override

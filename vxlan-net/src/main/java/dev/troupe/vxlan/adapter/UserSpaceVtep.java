@@ -1,6 +1,7 @@
 package dev.troupe.vxlan.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.vxlan.plan.DropReport;
 import dev.troupe.vxlan.plan.ForwardingTable;
 import dev.troupe.vxlan.plan.FrameForwarding;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UserSpaceVtep {
     private static final Logger LOG = LoggerFactory.getLogger(UserSpaceVtep.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "overlay");
 
     /** In a buffer, the device's header comes first, followed by the frame. */
     private static final int FRAME = VirtioHeader.BYTES;
@@ -155,7 +157,7 @@ final class UserSpaceVtep {
             }
         } catch (IOException lost) {
             // No route to that node now, or no memory: as on a wire, the sender repeats the frame.
-            LOG.debug("cannot send a frame to {}", to, lost);
+            FAILURES.warn("send a frame to", to, lost);
         }
     }
 

@@ -164,11 +164,10 @@ final class DeploymentReconciler implements ObjectReconciler {
         if (refusal.code() == 409) {
             return context.objects()
                     .get(key)
-                    .handle((existing, missing) -> existing != null && ours(deployment, existing)
+                    .thenCompose(existing -> ours(deployment, existing)
                             ? CompletableFuture.completedFuture(
                                     new ReconcileResult(existing.revision(), null, null, true))
-                            : patchStatus(deployment, DeploymentStatus.collided(deployment)))
-                    .thenCompose(round -> round);
+                            : patchStatus(deployment, DeploymentStatus.collided(deployment)));
         }
         if (ObjectWriter.namespaceEnds(refusal)) {
             return CompletableFuture.completedFuture(ReconcileResult.NOTHING);

@@ -101,23 +101,18 @@ public final class RevisionHistory {
 
     /** The name belongs to another template with the same hash, or to a revision that the view does not show yet. */
     private CompletionStage<ReconcileResult> collided(RevisionOwner owner, ResourceKey key) {
-        return context.objects()
-                .get(key)
-                .handle((existing, missing) -> {
-                    if (existing == null
-                            || Owners.controllerUid(existing.header()).equals(owner.uid())
-                                    && Templates.same(Revision.of(existing).template(), owner.template())) {
-                        return CompletableFuture.completedFuture(ReconcileResult.FAILED);
-                    }
-                    ObjectNode patch = Json.object();
-                    patch.putObject("metadata").put("uid", owner.uid());
-                    patch.putObject("status").put("collisionCount", owner.collisions() + 1);
-                    return writer.status(owner.object().key(), patch)
-                            .handle((written, refused) -> refused == null
-                                    ? ReconcileResult.wroteSelf(written)
-                                    : ReconcileResult.refused(refused));
-                })
-                .thenCompose(result -> result);
+        return context.objects().get(key).thenCompose(existing -> {
+            if (Owners.controllerUid(existing.header()).equals(owner.uid())
+                    && Templates.same(Revision.of(existing).template(), owner.template())) {
+                return CompletableFuture.completedFuture(ReconcileResult.FAILED);
+            }
+            ObjectNode patch = Json.object();
+            patch.putObject("metadata").put("uid", owner.uid());
+            patch.putObject("status").put("collisionCount", owner.collisions() + 1);
+            return writer.status(owner.object().key(), patch)
+                    .handle((written, refused) ->
+                            refused == null ? ReconcileResult.wroteSelf(written) : ReconcileResult.refused(refused));
+        });
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.troupe.node.plan.image;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.node.port.RegistryAuth;
+import dev.troupe.protocol.log.FailureLog;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.UncheckedIOException;
@@ -12,9 +13,12 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.LoggerFactory;
 
 /** Reads credentials for registries from imagePullSecrets. */
 public final class PullSecrets {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(PullSecrets.class), "node-agent");
+
     private PullSecrets() {}
 
     /** The credentials for the image's registry, in the order of the secrets. Invalid secrets are ignored. */
@@ -30,8 +34,11 @@ public final class PullSecrets {
                     collect(image, read(data.get(".dockercfg")), source, found);
                 }
             } catch (IllegalArgumentException | UncheckedIOException e) {
-                // Not base64 or not JSON: try the pull with the others, as a kubelet does.
-                continue;
+                // The pull is tried with the others, as by a kubelet. The exception's message may quote the secret.
+                FAILURES.warn(
+                        "read the pull secret",
+                        secret.getMetadata() == null ? "" : secret.getMetadata().getName(),
+                        "it is not JSON in base64");
             }
         }
         return found;
