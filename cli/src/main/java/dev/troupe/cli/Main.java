@@ -17,6 +17,7 @@ import dev.troupe.cli.command.JoinCommand;
 import dev.troupe.cli.command.JvmOptionsCommand;
 import dev.troupe.cli.command.KubeCommand;
 import dev.troupe.cli.command.KubectlCommand;
+import dev.troupe.cli.command.LogLevelCommand;
 import dev.troupe.cli.command.NodeCommand;
 import dev.troupe.cli.command.NodeRunCommand;
 import dev.troupe.cli.command.NodeShutdownCommand;
@@ -58,6 +59,7 @@ public sealed class Main implements Runnable {
                 DownCommand.class,
                 StatusCommand.class,
                 CheckCommand.class,
+                LogLevelCommand.class,
                 KubectlCommand.class,
                 KubeCommand.class,
                 ImageCommand.class,

@@ -2,11 +2,13 @@ package dev.troupe.apiserver.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.FakeRuntime;
 import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.httpserver.LogLevels;
 import dev.troupe.node.server.RemoteReviews;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.object.UserInfo;
@@ -156,6 +158,41 @@ final class KubeletRightsTest {
             for (URI way : ways) {
                 assertThat(upgrade(way)).startsWith("HTTP/1.1 101 ");
             }
+        }
+    }
+
+    private HttpResponse<String> put(URI uri, String body, String token) throws Exception {
+        return send(HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.ofString(body)), token);
+    }
+
+    @Test
+    void theLogLevelNeedsTheVerbUpdateAtANodeAndTheRightForThePathAtTheApi() throws Exception {
+        LogLevels levels = LogLevels.ofProcess();
+        Level before = levels.level();
+        String flag = "/debug/flags/v";
+        List<URI> ways = List.of(there.uri(flag), server.uri(PROXY + flag));
+        try {
+            grant("get", "proxy");
+            for (URI way : ways) {
+                assertThat(put(way, "4", ServerFixture.BOB_TOKEN).statusCode()).isEqualTo(403);
+                assertThat(get(way)).isEqualTo(406);
+            }
+            grant("update", "proxy");
+            assertThat(put(server.uri(flag), "4", ServerFixture.BOB_TOKEN).statusCode())
+                    .isEqualTo(403);
+            assertThat(levels.level()).isEqualTo(before);
+            for (URI way : ways) {
+                levels.set(before);
+                assertThat(put(way, "4", ServerFixture.BOB_TOKEN).body())
+                        .isEqualTo("successfully set klog.logging.verbosity to 4\n");
+                assertThat(levels.level()).isEqualTo(Level.DEBUG);
+                assertThat(put(way, "-1", ServerFixture.BOB_TOKEN).statusCode()).isEqualTo(400);
+            }
+            assertThat(put(server.uri(flag), "2", ServerFixture.MASTER_TOKEN).statusCode())
+                    .isEqualTo(200);
+            assertThat(levels.level()).isEqualTo(Level.INFO);
+        } finally {
+            levels.set(before);
         }
     }
 

@@ -221,7 +221,9 @@ final class ProxyExchange {
         try {
             head(answer, out);
         } catch (RuntimeException malformed) {
-            LOG.debug("a response has a malformed head", malformed);
+            // The message would quote the header, which can be a cookie.
+            LOG.debug(
+                    "a response has a malformed head: {}", malformed.getClass().getName());
             closeOrReset(request);
             out.headers().clear();
             answered = false;

@@ -1,6 +1,7 @@
 package dev.troupe.node.server;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.httpserver.DebugFlags;
 import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.PathParts;
 import dev.troupe.httpserver.Query;
@@ -79,6 +80,10 @@ final class EndpointHandler {
     private void route(RequestContext requestContext, String path, List<String> parts) {
         HttpServerRequest request = requestContext.request();
         HttpMethod method = UpgradablePosts.method(request);
+        if (DebugFlags.covers(path)) {
+            DebugFlags.serve(path, requestContext);
+            return;
+        }
         if (ImageUpload.isAskedFor(method, path)) {
             images.handle(requestContext);
             return;

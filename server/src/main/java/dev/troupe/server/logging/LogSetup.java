@@ -8,7 +8,10 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import java.util.List;
+import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
+import dev.troupe.httpserver.LogLevels;
+import java.util.function.Consumer;
 
 /**
  * Configures Logback, which finds this class as a service. A file with the same settings would need an XML parser and some
@@ -16,8 +19,7 @@ import java.util.List;
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{28} %msg%n";
-    private static final List<String> LIBRARIES =
-            List.of("org.apache.pekko", "org.flywaydb", "io.netty", "io.vertx", "io.grpc", "slick");
+    private static final String LEVEL = "troupe.log-level";
 
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {
@@ -33,13 +35,17 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         out.setContext(loggers);
         out.setEncoder(encoder);
         out.start();
-        LIBRARIES.forEach(library -> loggers.getLogger(library).setLevel(Level.WARN));
-        // Pekko would log each message that a full stash drops. EntityFailures counts them.
-        loggers.getLogger("dev.troupe.resource.ObjectEntity").setLevel(Level.ERROR);
-        loggers.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR);
-        Logger root = loggers.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.toLevel(System.getProperty("troupe.log-level", "INFO")));
-        root.addAppender(out);
+        new LogLevels(loggers).start(Level.toLevel(System.getProperty(LEVEL), Level.INFO));
+        loggers.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(out);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** Applies the setting {@code troupe.log-level}. A wrong value does not keep a node from starting. */
+    public static void applyLevel(Config config, Consumer<String> warnings) {
+        try {
+            LogLevels.ofProcess().set(LogLevels.parse(config.getString(LEVEL)));
+        } catch (IllegalArgumentException e) {
+            warnings.accept(LEVEL + " has no effect: " + Failures.text(e));
+        }
     }
 }

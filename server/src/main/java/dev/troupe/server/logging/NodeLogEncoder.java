@@ -5,10 +5,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import com.typesafe.config.Config;
 import dev.troupe.host.terminal.TerminalText;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Writes lines of text with the pattern of {@link LogSetup}, or of JSON once a node is configured for it. */
 public final class NodeLogEncoder extends PatternLayoutEncoder {
+    /** Netty quotes what a client sends to a TLS port without TLS, and that can be a request with a token. */
+    private static final Pattern QUOTED_REQUEST = Pattern.compile("(not an SSL/TLS record): \\p{XDigit}+");
+
     private static volatile @Nullable JsonLines json;
 
     /**
@@ -31,6 +35,6 @@ public final class NodeLogEncoder extends PatternLayoutEncoder {
         String text = lines == null
                 ? TerminalText.message(getLayout().doLayout(event))
                 : TerminalText.lines(new String(lines.encode(event), StandardCharsets.UTF_8));
-        return text.getBytes(StandardCharsets.UTF_8);
+        return QUOTED_REQUEST.matcher(text).replaceAll("$1").getBytes(StandardCharsets.UTF_8);
     }
 }

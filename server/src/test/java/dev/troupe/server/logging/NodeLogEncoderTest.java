@@ -14,6 +14,8 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +54,16 @@ class NodeLogEncoderTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> configure("xml"))
                 .withMessage("troupe.log-format must be text or json, not \"xml\"");
+    }
+
+    @Test
+    void leavesOutWhatAClientHasSentWithoutTls() {
+        String request = HexFormat.of().formatHex("Authorization: Bearer x".getBytes(StandardCharsets.UTF_8));
+        logger.debug("connection failed", new IllegalStateException("not an SSL/TLS record: " + request));
+        for (String format : List.of("text", "json")) {
+            configure(format);
+            assertThat(latest()).contains("not an SSL/TLS record").doesNotContain(request);
+        }
     }
 
     @Test

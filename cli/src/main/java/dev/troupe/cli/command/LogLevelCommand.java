@@ -1,0 +1,87 @@
+package dev.troupe.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
+import dev.troupe.cli.client.ApiHttpClient;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.httpserver.DebugFlags;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe log-level}. */
+@Command(
+        name = "log-level",
+        description = "Shows or changes the log level of running nodes. A change lasts until the node restarts.",
+        mixinStandardHelpOptions = true)
+public final class LogLevelCommand implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String NODES = "/api/v1/nodes";
+
+    @Mixin
+    private UserCommand.Cluster cluster = new UserCommand.Cluster();
+
+    @Option(names = "--node", paramLabel = "NAME", description = "Only this node; can be repeated (default: all).")
+    private List<String> nodes = List.of();
+
+    @Parameters(
+            paramLabel = "[LOGGER] LEVEL",
+            arity = "0..2",
+            hideParamSyntax = true,
+            description = "OFF, ERROR, WARN, INFO, DEBUG or TRACE, for the node or for one class or package."
+                    + " DEFAULT makes a logger follow the node's level again.")
+    private List<String> change = List.of();
+
+    @Override
+    public Integer call() throws IOException {
+        Credentials credentials = Credentials.read(
+                cluster.kubeconfig(), "run this on a control node, or select a cluster with --dir or --kubeconfig");
+        int exitCode = 0;
+        try (ApiHttpClient api = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
+            for (String node : nodes.isEmpty() ? allNodes(api, credentials) : nodes) {
+                try {
+                    System.out.println(node + ": " + describe(levelsAfterChange(api, credentials, node)));
+                } catch (IOException | IllegalStateException e) {
+                    System.err.println("troupe: " + Failures.text(e));
+                    exitCode = 1;
+                }
+            }
+        }
+        return exitCode;
+    }
+
+    private static List<String> allNodes(ApiHttpClient api, Credentials credentials) throws IOException {
+        return api.ask(HttpRequest.newBuilder(credentials.server().resolve(NODES)))
+                .orThrow("nodes")
+                .body()
+                .path("items")
+                .valueStream()
+                .map(node -> node.at("/metadata/name").asText())
+                .toList();
+    }
+
+    private JsonNode levelsAfterChange(ApiHttpClient api, Credentials credentials, String node) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                credentials.server().resolve(NODES + '/' + node + "/proxy" + DebugFlags.LOG_LEVEL_PATH));
+        if (!change.isEmpty()) {
+            request.PUT(HttpRequest.BodyPublishers.ofString(String.join("=", change)));
+        }
+        return api.ask(request).orThrow(node).body();
+    }
+
+    private static String describe(JsonNode levels) {
+        return levels.path("level").asText()
+                + levels.path("loggers")
+                        .propertyStream()
+                        .map(logger ->
+                                ", " + logger.getKey() + '=' + logger.getValue().asText())
+                        .collect(Collectors.joining());
+    }
+}
