@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
@@ -176,6 +179,21 @@ final class OidcTest {
         for (Map.Entry<String, String> token : tokens.entrySet()) {
             assertThat(whoAmI(token.getValue()).statusCode()).as(token.getKey()).isIn(401, 431);
         }
+    }
+
+    @Test
+    void acceptsAnyTypeAnUnknownThumbprintAndAnIssuersClockThatIsAhead() throws Exception {
+        SignedJWT token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.PS384)
+                        .type(new JOSEObjectType("at+jwt"))
+                        .x509CertSHA256Thumbprint(Base64URL.encode("certificate"))
+                        .build(),
+                issuer.claims("alice", clock.instant())
+                        .notBeforeTime(Date.from(clock.instant().plusSeconds(30)))
+                        .build());
+        token.sign(new RSASSASigner(key()));
+
+        assertThat(whoAmI(token.serialize()).statusCode()).isEqualTo(201);
     }
 
     @Test

@@ -5,87 +5,78 @@ import dev.troupe.protocol.metrics.ContainerUsage;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
-import java.math.BigDecimal;
-import java.time.Instant;
-import java.util.ArrayList;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
-import java.util.function.Function;
 
-/** A kubelet's {@code /metrics/resource}, in Prometheus' text format. */
+/** A kubelet's {@code /metrics/resource}. Each sample has the time of its measurement, which metrics-server needs. */
 final class ResourceMetricsText {
-    private static final String COUNTER = "counter";
-    private static final String GAUGE = "gauge";
-    private static final int NANO_DIGITS = 9;
-    private static final int MILLI_DIGITS = 3;
-
-    private final StringBuilder text = new StringBuilder();
+    private static final PrometheusTextFormatWriter FORMAT = PrometheusTextFormatWriter.create();
 
     private ResourceMetricsText() {}
 
-    /** What one line of each metric is about. */
-    private record Subject(String labels, ResourceUsage usage, Instant startedAt) {
-        String cpuSeconds() {
-            return decimal(usage.cpuNanos(), NANO_DIGITS);
+    /** The two metrics of containers, of pods or of the node. */
+    private record Usage(CounterSnapshot.Builder cpu, GaugeSnapshot.Builder memory) {
+        Usage(String prefix) {
+            this(
+                    CounterSnapshot.builder()
+                            .name(prefix + "_cpu_usage_seconds")
+                            .help("CPU time since the start, in core-seconds"),
+                    gauge(prefix + "_memory_working_set_bytes", "Current working set in bytes"));
         }
 
-        String workingSet() {
-            return Long.toString(usage.workingSetBytes());
-        }
-
-        String start() {
-            return decimal(startedAt.toEpochMilli(), MILLI_DIGITS);
-        }
-
-        private static String decimal(long value, int digits) {
-            return BigDecimal.valueOf(value, digits).stripTrailingZeros().toPlainString();
+        void add(Labels labels, ResourceUsage usage) {
+            cpu.dataPoint(CounterDataPointSnapshot.builder()
+                    .labels(labels)
+                    .value(usage.cpuNanos() / 1e9)
+                    .scrapeTimestampMillis(usage.at().toEpochMilli())
+                    .build());
+            memory.dataPoint(sample(labels, usage.workingSetBytes(), usage));
         }
     }
 
-    static String of(NodeUsage node) {
-        List<Subject> containers = new ArrayList<>();
-        List<Subject> pods = new ArrayList<>();
-        for (PodMetrics pod : node.pods()) {
-            String labels = "namespace=\"" + pod.pod().namespace() + "\",pod=\""
-                    + pod.pod().name() + '"';
-            pods.add(new Subject('{' + labels + '}', UsageSummary.total(pod), Instant.EPOCH));
+    static String of(NodeUsage usage) {
+        Usage node = new Usage("node");
+        Usage pods = new Usage("pod");
+        Usage containers = new Usage("container");
+        GaugeSnapshot.Builder starts = gauge("container_start_time_seconds", "Start time in Unix time");
+        node.add(Labels.EMPTY, usage.usage());
+        for (PodMetrics pod : usage.pods()) {
+            Labels ofPod = Labels.of(
+                    "namespace", pod.pod().namespace(), "pod", pod.pod().name());
+            pods.add(ofPod, UsageSummary.total(pod));
             for (ContainerUsage container : pod.containers()) {
-                containers.add(new Subject(
-                        "{container=\"" + container.name() + "\"," + labels + '}',
-                        container.usage(),
-                        container.startedAt()));
+                Labels labels = ofPod.add("container", container.name());
+                containers.add(labels, container.usage());
+                starts.dataPoint(sample(labels, container.startedAt().toEpochMilli() / 1e3, container.usage()));
             }
         }
-        List<Subject> whole = List.of(new Subject("", node.usage(), Instant.EPOCH));
-        ResourceMetricsText metrics = new ResourceMetricsText();
-        String cpu = "Processor time since the start, in core-seconds";
-        String memory = "Current working set in bytes";
-        metrics.add("container_cpu_usage_seconds_total", cpu, COUNTER, containers, Subject::cpuSeconds);
-        metrics.add("container_memory_working_set_bytes", memory, GAUGE, containers, Subject::workingSet);
-        metrics.add("container_start_time_seconds", "Start time in Unix time", GAUGE, containers, Subject::start);
-        metrics.add("node_cpu_usage_seconds_total", cpu, COUNTER, whole, Subject::cpuSeconds);
-        metrics.add("node_memory_working_set_bytes", memory, GAUGE, whole, Subject::workingSet);
-        metrics.add("pod_cpu_usage_seconds_total", cpu, COUNTER, pods, Subject::cpuSeconds);
-        metrics.add("pod_memory_working_set_bytes", memory, GAUGE, pods, Subject::workingSet);
-        return metrics.text
-                .append("# HELP resource_scrape_error Whether the measurement failed\n")
-                .append("# TYPE resource_scrape_error gauge\nresource_scrape_error 0\n")
-                .toString();
+        MetricSnapshots.Builder all = MetricSnapshots.builder()
+                .metricSnapshot(starts.build())
+                .metricSnapshot(gauge("resource_scrape_error", "Whether the measurement failed")
+                        .dataPoint(GaugeDataPointSnapshot.builder().value(0).build())
+                        .build());
+        for (Usage each : List.of(node, pods, containers)) {
+            all.metricSnapshot(each.cpu().build()).metricSnapshot(each.memory().build());
+        }
+        // A kubelet writes whole numbers without a fraction.
+        return FORMAT.toDebugString(all.build()).replaceAll("(?m)\\.0(?= |$)", "");
     }
 
-    private void add(String name, String help, String type, List<Subject> subjects, Function<Subject, String> value) {
-        if (subjects.isEmpty()) {
-            return;
-        }
-        text.append("# HELP ").append(name).append(' ').append(help).append('\n');
-        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
-        for (Subject subject : subjects) {
-            text.append(name)
-                    .append(subject.labels())
-                    .append(' ')
-                    .append(value.apply(subject))
-                    .append(' ')
-                    .append(subject.usage().at().toEpochMilli())
-                    .append('\n');
-        }
+    private static GaugeSnapshot.Builder gauge(String name, String help) {
+        return GaugeSnapshot.builder().name(name).help(help);
+    }
+
+    private static GaugeDataPointSnapshot sample(Labels labels, double value, ResourceUsage measured) {
+        return GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value(value)
+                .scrapeTimestampMillis(measured.at().toEpochMilli())
+                .build();
     }
 }

@@ -12,7 +12,11 @@ import dev.troupe.pki.Identity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Probe;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -20,13 +24,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Redirects and TLS of probes. */
 class HttpCheckTest {
+    /** A response that ends so is followed by the end of the stream. */
+    private static final String THEN_EOF = "\r\n\r\n\r\n";
+
     private static final String BODY = "<a href=\"http://192.0.2.1/\">Found</a>.";
 
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
@@ -119,6 +129,72 @@ class HttpCheckTest {
                         .toCompletableFuture()
                         .join())
                 .isEqualTo(new ProbeAnswer.Success());
+    }
+
+    /** A probe of a server that sends these bytes at once, as a shell script does, and then reads until the end. */
+    private ProbeAnswer ask(String scheme, String response, Map<String, String> headers, int seconds) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<String> request = new FutureTask<>(() -> {
+                try (Socket socket = server.accept()) {
+                    socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+                    if (response.endsWith(THEN_EOF)) {
+                        socket.shutdownOutput();
+                    }
+                    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                } catch (SocketException reset) {
+                    return "";
+                }
+            });
+            Thread.startVirtualThread(request);
+            URI url = URI.create(scheme + "://127.0.0.1:" + server.getLocalPort() + "/a%20b?c");
+            ProbeAnswer answer = new HttpCheck(HttpCheck.PROBE_AGENT, Duration.ofSeconds(seconds)).get(url, headers);
+            seen.add(request.get(20, TimeUnit.SECONDS)); // so the probe has closed its connection
+            return answer;
+        }
+    }
+
+    private ProbeAnswer ask(String response) throws Exception {
+        return ask("http", response, Map.of(), 20);
+    }
+
+    @Test
+    void sendsOneRequestWithTheGivenHeaders() throws Exception {
+        Map<String, String> headers = new TreeMap<>(Map.of("host", "shop", "Accept", "", "X-Who", "Jürgen"));
+
+        assertThat(ask("http", "HTTP/1.1 204 No Content\r\n\r\n", headers, 20)).isEqualTo(new ProbeAnswer.Success());
+        assertThat(seen.getFirst().lines())
+                .containsExactly(
+                        "GET /a%20b?c HTTP/1.1",
+                        "User-Agent: " + HttpCheck.PROBE_AGENT, "X-Who: Jürgen", "host: shop", "connection: close", "");
+    }
+
+    @Test
+    void acceptsLinesWithoutCarriageReturnLargeHeadersAndABodyThatNeverEnds() throws Exception {
+        for (String response : List.of(
+                "HTTP/1.1 200 OK\n\nfine",
+                "HTTP/1.0 200\nServer: nc\n\n",
+                "HTTP/1.1 200 OK\r\n" + "Set-Cookie: a=0123456789\r\n".repeat(1000) + "\r\n",
+                "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nshort",
+                "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nlonger than it says\r\n",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n")) {
+            assertThat(ask(response)).as(response).isEqualTo(new ProbeAnswer.Success());
+        }
+    }
+
+    @Test
+    void readsTenKibibytesOfABody() throws Exception {
+        assertThat(ask("HTTP/1.1 302 Found\r\n\r\n" + "x".repeat(20_000)))
+                .isEqualTo(new ProbeAnswer.Warning("Probe terminated redirects, Response body: " + "x".repeat(10_240)));
+    }
+
+    @Test
+    void namesWhatIsWrongWithAResponse() throws Exception {
+        assertThat(ask("SSH-2.0-OpenSSH\r\n").toString()).contains("HTTP/1.x transport connection broken");
+        assertThat(ask(THEN_EOF).toString()).endsWith("\": EOF]");
+        assertThat(ask("https", "HTTP/1.1 400 Bad Request\r\n\r\n", Map.of(), 20)
+                        .toString())
+                .contains("server gave HTTP response to HTTPS client");
+        assertThat(ask("http", "", Map.of(), 2).toString()).contains("context deadline exceeded");
     }
 
     /** A certificate of an unknown authority for another name. */

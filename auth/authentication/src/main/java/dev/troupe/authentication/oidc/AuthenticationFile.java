@@ -1,7 +1,7 @@
 package dev.troupe.authentication.oidc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jwt.SignedJWT;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.Tokens;
@@ -149,14 +149,14 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
     }
 
     /** A token of a known issuer; nothing in it has been verified. */
-    private record Read(JWSObject token, JsonNode claims, IssuerTokens issuer) {}
+    private record Read(SignedJWT token, JsonNode claims, IssuerTokens issuer) {}
 
     private Optional<Read> read(String token) {
         if (active.issuers().isEmpty() || token.length() > LONGEST_TOKEN || token.indexOf('.') < 0) {
             return Optional.empty();
         }
         try {
-            JWSObject parsed = JWSObject.parse(token);
+            SignedJWT parsed = SignedJWT.parse(token);
             JsonNode claims = Json.read(parsed.getPayload().toString());
             IssuerTokens issuer = active.issuers().get(Json.text(claims, "iss"));
             return issuer == null ? Optional.empty() : Optional.of(new Read(parsed, claims, issuer));

@@ -1,8 +1,8 @@
 package dev.troupe.authentication.oidc;
 
 import com.nimbusds.jose.jwk.JWK;
-import dev.troupe.api.Failures;
 import dev.troupe.pki.Egress;
+import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,10 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The public keys of an issuer. They are fetched on a thread of their own, so an issuer that hangs delays nobody. If it
- * does not answer, the last keys stay valid. Thread-safe.
+ * does not answer, the last keys stay valid. Nimbus' own key sources fetch on the caller's thread, which here is an event
+ * loop. Thread-safe.
  */
 final class IssuerKeys {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "oidc");
 
     /** How often keys are fetched, so that a new one is known before it signs, and a removed one becomes invalid. */
     private static final Duration REFRESH = Duration.ofMinutes(5);
@@ -41,8 +43,7 @@ final class IssuerKeys {
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private volatile CompletableFuture<Void> current = first;
     private volatile List<JWK> keys = List.of();
-    /** Why the last attempt failed; it is logged once. */
-    private volatile String problem = "";
+    private volatile boolean failing;
 
     private volatile Instant attemptedAt = Instant.EPOCH;
 
@@ -103,19 +104,16 @@ final class IssuerKeys {
     private void fetchNow(CompletableFuture<Void> ended) {
         try {
             List<JWK> fetched = KeyFetch.keys(issuer, Egress.ofProcess());
-            if (!fetched.equals(keys) || !problem.isEmpty()) {
+            if (!fetched.equals(keys) || failing) {
                 LOG.info("{} has {} keys", issuer.url(), fetched.size());
             }
             if (!fetched.equals(keys)) {
                 keys = fetched;
             }
-            problem = "";
+            failing = false;
         } catch (IOException | RuntimeException e) {
-            String cause = Failures.text(e);
-            if (!cause.equals(problem)) {
-                LOG.warn("cannot get the keys of {}: {}", issuer.url(), cause);
-            }
-            problem = cause;
+            FAILURES.warn("get the keys of", issuer.url(), e);
+            failing = true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

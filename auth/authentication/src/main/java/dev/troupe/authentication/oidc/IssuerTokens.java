@@ -1,11 +1,9 @@
 package dev.troupe.authentication.oidc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.jwk.JWK;
-import dev.troupe.api.Json;
+import com.nimbusds.jwt.SignedJWT;
 import dev.troupe.protocol.object.UserInfo;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -16,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Accepts the tokens of one issuer. Thread-safe. */
 final class IssuerTokens {
-    /** Clocks differ, and issuers set {@code nbf} to the time of the issue. */
-    private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(1);
-
     private static final int REMEMBERED = 2000;
 
     private final Issuer issuer;
@@ -58,14 +53,19 @@ final class IssuerTokens {
      * @param claims its claims, which have not been verified
      * @throws InvalidTokenException if it is not valid
      */
-    UserInfo user(JWSObject token, String digest, JsonNode claims, Instant now) {
+    UserInfo user(SignedJWT token, String digest, JsonNode claims, Instant now) {
         List<JWK> current = keys.all();
         Known before = known.get(digest);
         if (before != null && before.keys() == current && now.isBefore(before.end())) {
             return before.user();
         }
-        Instant end = check(claims, now);
-        checkSignature(token, current);
+        TokenProcessor processor = new TokenProcessor(current);
+        if (processor.lacksKey(token.getHeader())) {
+            keys.missing();
+            throw new InvalidTokenException(
+                    current.isEmpty() ? "the issuer's keys are not known yet" : "the issuer has no such key");
+        }
+        Instant end = processor.verify(token, issuer.audiences(), now);
         UserInfo user = mapping.user(claims);
         known.put(digest, new Known(user, current, end));
         return user;
@@ -73,49 +73,7 @@ final class IssuerTokens {
 
     /** Completes when the key of this token may be known; null if that is not to be expected. */
     @Nullable
-    CompletionStage<Void> awaited(JWSObject token) {
-        boolean unknown = Signatures.isAllowed(token.getHeader())
-                && Signatures.candidates(token.getHeader(), keys.all()).isEmpty();
-        return unknown ? keys.running() : null;
-    }
-
-    /** Checks times and audience; returns when the token expires. */
-    private Instant check(JsonNode claims, Instant now) {
-        Instant end = time(claims, "exp");
-        if (!now.isBefore(end)) {
-            throw new InvalidTokenException("it expired at " + end);
-        }
-        if (claims.has("nbf") && time(claims, "nbf").isAfter(now.plus(CLOCK_DIFFERENCE))) {
-            throw new InvalidTokenException("it is not valid before " + time(claims, "nbf"));
-        }
-        JsonNode audience = claims.path("aud");
-        List<String> audiences = audience.isArray() ? Json.texts(audience) : List.of(audience.asText());
-        if (Collections.disjoint(audiences, issuer.audiences())) {
-            throw new InvalidTokenException("it is for another audience");
-        }
-        return end;
-    }
-
-    private static Instant time(JsonNode claims, String name) {
-        JsonNode seconds = claims.path(name);
-        if (!seconds.isNumber() || Math.abs(seconds.doubleValue()) > Instant.MAX.getEpochSecond()) {
-            throw new InvalidTokenException("the claim " + name + " is not a time");
-        }
-        return Instant.ofEpochSecond(seconds.longValue());
-    }
-
-    private void checkSignature(JWSObject token, List<JWK> current) {
-        if (!Signatures.isAllowed(token.getHeader())) {
-            throw new InvalidTokenException("its algorithm is not allowed");
-        }
-        List<JWK> candidates = Signatures.candidates(token.getHeader(), current);
-        if (candidates.isEmpty()) {
-            keys.missing();
-            throw new InvalidTokenException(
-                    current.isEmpty() ? "the issuer's keys are not known yet" : "the issuer has no such key");
-        }
-        if (candidates.stream().noneMatch(key -> Signatures.isSignedBy(key, token))) {
-            throw new InvalidTokenException("the signature is wrong");
-        }
+    CompletionStage<Void> awaited(SignedJWT token) {
+        return new TokenProcessor(keys.all()).lacksKey(token.getHeader()) ? keys.running() : null;
     }
 }

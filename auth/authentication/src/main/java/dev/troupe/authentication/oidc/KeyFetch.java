@@ -1,8 +1,8 @@
 package dev.troupe.authentication.oidc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import dev.troupe.api.Failures;
@@ -28,6 +28,8 @@ final class KeyFetch {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int MOST_BYTES = 1024 * 1024;
     private static final int OK = 200;
+    private static final JWKMatcher FOR_SIGNATURES =
+            new JWKMatcher.Builder().keyUses(KeyUse.SIGNATURE, null).build();
 
     private KeyFetch() {}
 
@@ -51,11 +53,10 @@ final class KeyFetch {
             if (!address.startsWith("https://")) {
                 throw new IOException(issuer.discoveryUrl() + " has no jwks_uri with https: \"" + address + '"');
             }
-            List<JWK> keys = JWKSet.parse(get(client, egress, address)).getKeys().stream()
-                    .filter(AsymmetricJWK.class::isInstance)
-                    .filter(key -> key.getKeyUse() == null || key.getKeyUse().equals(KeyUse.SIGNATURE))
-                    .map(JWK::toPublicJWK)
-                    .toList();
+            List<JWK> keys = JWKSet.parse(get(client, egress, address))
+                    .toPublicJWKSet()
+                    .filter(FOR_SIGNATURES)
+                    .getKeys();
             if (keys.isEmpty()) {
                 throw new IOException(address + " contains no public key for signatures");
             }
