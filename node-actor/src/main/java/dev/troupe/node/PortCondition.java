@@ -7,6 +7,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeKeys;
@@ -71,10 +73,10 @@ public final class PortCondition {
         boolean waits = !told.isEmpty();
         String status = waits ? "True" : "False";
         String message = waits ? told : "every part of the node has its port";
-        JsonNode before = Conditions.find(node, TYPE);
-        boolean turned = !Json.text(before, "status").equals(status);
-        boolean same = !turned && Json.text(before, "message").equals(message);
-        if (same || (before.isMissingNode() && !waits)) {
+        ConditionView before = NodeView.of(node).status().condition(TYPE);
+        boolean turned = !before.status().equals(status);
+        boolean same = !turned && before.message().equals(message);
+        if (same || (!before.exists() && !waits)) {
             return Optional.empty();
         }
         ObjectNode patch = Json.object();

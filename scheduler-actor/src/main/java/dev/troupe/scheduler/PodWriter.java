@@ -49,7 +49,7 @@ final class PodWriter {
                 .put("name", pod.key().name())
                 .put("namespace", pod.key().namespace())
                 .put("uid", pod.uid());
-        if (stopAfter != null && !ExclusivePods.is(pod.object().view())) {
+        if (stopAfter != null && !ExclusivePods.is(pod.object())) {
             ExclusivePods.mark(metadata.putObject("annotations"), stopAfter);
         }
         binding.putObject("target").put("apiVersion", "v1").put("kind", "Node").put("name", node);
@@ -75,7 +75,7 @@ final class PodWriter {
         ObjectNode condition = Conditions.set(status, "PodScheduled", false, clock.instant())
                 .put("reason", "Unschedulable")
                 .put("message", message);
-        int generation = pod.object().tree().path("metadata").path("generation").asInt();
+        long generation = pod.object().metadata().generation();
         if (generation > 0) {
             condition.put("observedGeneration", generation);
         }

@@ -161,7 +161,7 @@ final class SchedulerView {
 
     /** The scheduler's own updates of the status must not wake the pod. */
     private static boolean specChanged(StoredObject before, StoredObject after) {
-        return !before.view().path("spec").equals(after.view().path("spec")) || relabeled(before, after);
+        return !before.asPod().spec().equals(after.asPod().spec()) || relabeled(before, after);
     }
 
     private void forgetPending(String uid) {

@@ -93,7 +93,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         String node = change.object().key().name();
         List<Taint> taints = change.type() == Change.Type.DELETED
                 ? List.of()
-                : Taint.of(change.object().view().path("spec").path("taints")).stream()
+                : change.object().asNode().spec().taints().stream()
                         .filter(Taint::expels)
                         .toList();
         Tainted before = tainted.get(node);
@@ -198,7 +198,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
         if (taints == null) {
             return null;
         }
-        List<Toleration> tolerations = Toleration.of(pod.view().path("spec").path("tolerations"));
+        List<Toleration> tolerations = pod.asPod().spec().tolerations();
         return Eviction.deadline(tolerations, taints.taints(), taints.firstSeen());
     }
 

@@ -3,6 +3,7 @@ package dev.troupe.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.VolumeDeletion;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class LocalVolumeDeletions {
 
     /** The volume has a PersistentVolume. That cancels a deletion, unless this is the one that is being deleted. */
     void exists(String name, JsonNode volume, String policy) throws IOException {
-        boolean isDeleted = volume.path("metadata").has("deletionTimestamp");
+        boolean isDeleted = ObjectMetaView.of(volume).isTerminating();
         if (!policy.equals(LocalVolumeStore.DELETE)) {
             store.setPolicy(name, policy);
         } else if (isDeleted) {

@@ -3,7 +3,9 @@ package dev.troupe.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.storage.plan.ClaimResize;
 import dev.troupe.storage.plan.PersistentVolumeSource;
@@ -140,7 +142,7 @@ final class LocalVolumeUpkeep {
         if (claim == null
                 || given == null
                 || desired == null
-                || !claim.at("/metadata/uid").equals(reference.path("uid"))) {
+                || !ObjectMetaView.of(claim).uid().equals(Json.text(reference, "uid"))) {
             return null;
         }
         if (given.compareTo(desired) >= 0) {

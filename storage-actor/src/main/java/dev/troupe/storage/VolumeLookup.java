@@ -10,6 +10,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ObjectClient;
@@ -89,6 +90,10 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         return get(claimKey(reference));
     }
 
+    private static ResourceKey claimKey(ObjectMetaView claim) {
+        return new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, claim.namespace(), claim.name());
+    }
+
     private static ResourceKey claimKey(JsonNode reference) {
         return new ResourceKey(
                 Resources.PERSISTENT_VOLUME_CLAIMS, Json.text(reference, "namespace"), Json.text(reference, "name"));
@@ -97,7 +102,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
     @Override
     public void expanded(JsonNode claim, String capacity) {
         ObjectNode patch = Json.object();
-        patch.putObject("metadata").put("uid", claim.at("/metadata/uid").asText());
+        patch.putObject("metadata").put("uid", ObjectMetaView.of(claim).uid());
         ObjectNode status = patch.putObject("status").putNull("allocatedResourceStatuses");
         status.putObject("capacity").put("storage", capacity);
         ArrayNode conditions = status.putArray("conditions");
@@ -126,7 +131,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
 
     private void patchStatus(JsonNode claim, ObjectNode patch) {
         WriteRequest.Patch write = new WriteRequest.Patch(
-                claimKey(claim.path("metadata")),
+                claimKey(ObjectMetaView.of(claim)),
                 "status",
                 WriteRequest.PatchType.MERGE,
                 Json.write(patch),
@@ -156,7 +161,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
 
     @Override
     public void tell(JsonNode claim, String type, String reason, String message) {
-        StoredObject object = StoredObject.of(claimKey(claim.path("metadata")), claim.deepCopy());
+        StoredObject object = StoredObject.of(claimKey(ObjectMetaView.of(claim)), claim.deepCopy());
         events.record(object, "", type, reason, message, "kubelet");
     }
 

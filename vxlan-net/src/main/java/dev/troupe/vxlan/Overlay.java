@@ -130,7 +130,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         String name = change.object().key().name();
         PeerClaim node = change.type() == Change.Type.DELETED
                 ? null
-                : PeerClaim.of(change.object().tree());
+                : PeerClaim.of(change.object().asNode());
         PeerClaim former = node == null ? nodes.remove(name) : nodes.put(name, node);
         if (!complete || Objects.equals(node, former)) {
             return;

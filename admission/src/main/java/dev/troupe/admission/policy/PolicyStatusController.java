@@ -8,6 +8,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.schema.Schemas;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -62,7 +63,7 @@ public final class PolicyStatusController implements Reconciler<ResourceKey> {
             return ReconcileResult.nothing();
         }
         JsonNode policy = object.tree();
-        long generation = policy.at("/metadata/generation").asLong();
+        long generation = ObjectMetaView.of(policy).generation();
         if (policy.at("/status/observedGeneration").asLong() == generation) {
             return ReconcileResult.nothing();
         }

@@ -137,7 +137,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
         Map<String, ObjectNode> local = LocalApis.of(resources.listed());
         for (StoredObject object : services.values()) {
             ObjectNode wanted = local.remove(object.key().name());
-            String managed = Json.text(object.tree().at("/metadata/labels"), LocalApis.MANAGED);
+            String managed = object.header().labels().getOrDefault(LocalApis.MANAGED, "");
             if (wanted == null && managed.equals("true")) {
                 writes.add(write(new WriteRequest.Delete(
                         object.key(), null, null, object.header().uid(), null, options())));

@@ -1,10 +1,8 @@
 package dev.troupe.apiserver.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeStatusView;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.httpserver.DialFailure;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The address of a node's endpoint, from its Node object. */
 public record NodeAddress(String host, int port) {
@@ -12,16 +10,12 @@ public record NodeAddress(String host, int port) {
     static final int DEFAULT_PORT = 10_250;
 
     /** @throws dev.troupe.api.ApiException 500 if the node has no internal address */
-    public static NodeAddress of(JsonNode node) {
-        JsonNode status = node.path("status");
-        int port = status.at("/daemonEndpoints/kubeletEndpoint/Port").asInt(0);
-        List<String> others = new ArrayList<>();
-        for (JsonNode address : status.path("addresses")) {
-            if (Json.text(address, "type").equals("InternalIP")) {
-                return new NodeAddress(Json.text(address, "address"), port == 0 ? DEFAULT_PORT : port);
-            }
-            others.add(Json.text(address, "address"));
+    public static NodeAddress of(NodeView node) {
+        NodeStatusView status = node.status();
+        if (status.internalIPs().isEmpty()) {
+            throw DialFailure.refusal("no preferred addresses found; known addresses: " + status.addresses());
         }
-        throw DialFailure.refusal("no preferred addresses found; known addresses: " + others);
+        int port = status.kubeletPort();
+        return new NodeAddress(status.internalIP(), port == 0 ? DEFAULT_PORT : port);
     }
 }

@@ -107,7 +107,7 @@ final class NodeUsages implements ResourceMetrics {
 
     private CompletionStage<NodeUsage> remote(String node) {
         NodeAddress address = feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
-                .map(found -> NodeAddress.of(found.tree()))
+                .map(found -> NodeAddress.of(found.asNode()))
                 .orElseThrow(() -> new IllegalStateException("no such node"));
         StreamTarget.Node target = new StreamTarget.Node(node, address.host(), address.port(), SUMMARY, 0);
         return endpoints

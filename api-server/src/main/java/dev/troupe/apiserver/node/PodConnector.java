@@ -97,7 +97,7 @@ public final class PodConnector implements PodAccess {
             return new Route.Here();
         }
         StoredObject node = found(ResourceKey.clusterScoped(Resources.NODES, name));
-        return new Route.Elsewhere(name, NodeAddress.of(node.tree()), feed.head());
+        return new Route.Elsewhere(name, NodeAddress.of(node.asNode()), feed.head());
     }
 
     private StoredObject found(ResourceKey key) {

@@ -5,12 +5,16 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ContainerPortView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.apiserver.node.NodeAddress;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.BackendAddresses;
 import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.protocol.object.StoredObject;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -74,7 +78,7 @@ public final class ProxyTargets {
 
     /** The node's endpoint, unless the request specifies another port. */
     private Target node(ResourceKey key, ProxyId id) {
-        NodeAddress endpoint = NodeAddress.of(found(key));
+        NodeAddress endpoint = NodeAddress.of(found(key).asNode());
         if (id.port().isEmpty() || id.portNumber() == endpoint.port()) {
             return new Target(
                     List.of(new Backend(endpoint.host(), endpoint.port(), Backend.Protocol.HTTPS)), key.name());
@@ -89,12 +93,12 @@ public final class ProxyTargets {
     }
 
     private Backend pod(ResourceKey key, ProxyId id, String text) {
-        JsonNode pod = found(key);
+        PodView pod = found(key).asPod();
         int port = podPort(pod, id);
         if (port == 0) {
             throw ProxyId.invalid("pod", text);
         }
-        String address = Json.text(pod.path("status"), "podIP");
+        String address = pod.status().podIP();
         if (!BackendAddresses.isAllowed(address)) {
             throw ApiException.badRequest("address not allowed");
         }
@@ -106,14 +110,14 @@ public final class ProxyTargets {
     }
 
     /** The requested port: a number, a container port's name, or by default the first container port. */
-    private static int podPort(JsonNode pod, ProxyId id) {
+    private static int podPort(PodView pod, ProxyId id) {
         if (id.portNumber() > 0) {
             return id.portNumber();
         }
-        for (JsonNode container : pod.at("/spec/containers")) {
-            for (JsonNode port : container.path("ports")) {
-                if (id.port().isEmpty() || Json.text(port, "name").equals(id.port())) {
-                    return port.path("containerPort").asInt();
+        for (ContainerView container : pod.spec().containers()) {
+            for (ContainerPortView port : container.ports()) {
+                if (id.port().isEmpty() || port.name().equals(id.port())) {
+                    return port.containerPort();
                 }
             }
         }
@@ -121,7 +125,7 @@ public final class ProxyTargets {
     }
 
     private List<Backend> service(ResourceKey key, ProxyId id, String text) {
-        String port = servicePort(found(key), id, text);
+        String port = servicePort(found(key).view(), id, text);
         List<ServiceEndpoints.Address> addresses =
                 ServiceEndpoints.of(ServiceEndpoints.slices(feed, key.namespace(), key.name()), port);
         addresses.removeIf(address -> !BackendAddresses.isAllowed(address.host()));
@@ -159,7 +163,7 @@ public final class ProxyTargets {
         return ApiException.unavailable("no endpoints available for service \"" + text + "\"", retrySeconds);
     }
 
-    private JsonNode found(ResourceKey key) {
-        return feed.find(key).orElseThrow(() -> ApiException.notFound(key)).tree();
+    private StoredObject found(ResourceKey key) {
+        return feed.find(key).orElseThrow(() -> ApiException.notFound(key));
     }
 }

@@ -14,7 +14,7 @@ public record PodVolumes(ChangeFeed feed) {
 
     /** The PersistentVolumes of a pod. */
     Stream<JsonNode> persistent(StoredObject pod) {
-        return PodClaims.of(pod.key().name(), pod.tree().path("spec")).stream()
+        return PodClaims.of(pod.key().name(), pod.asPod().spec()).stream()
                 .map(name -> new ResourceKey(
                         Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name))
                 .flatMap(claim -> feed.find(claim).stream())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.Pem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,7 +31,9 @@ final class RequestRetention {
             return expiry(certificate).or(() -> after(request, "Approved", DONE));
         }
         if (request.path("status").path("conditions").isEmpty()) {
-            return time(request.path("metadata"), "creationTimestamp").map(made -> made.plus(OPEN));
+            return Optional.ofNullable(
+                            Timestamps.parse(ObjectMetaView.of(request).creationTimestampText()))
+                    .map(made -> made.plus(OPEN));
         }
         return Stream.of(
                         after(request, "Denied", DONE),

@@ -52,8 +52,8 @@ public final class RootCaPublisher implements Reconciler<String> {
         ResourceKey key = change.object().key();
         boolean deleted = change.type() == Change.Type.DELETED;
         if (key.resource().equals(Resources.NAMESPACES)) {
-            ObjectNode namespace = change.object().tree();
-            if (deleted || namespace.path("metadata").has("deletionTimestamp")) {
+
+            if (deleted || change.object().header().terminating()) {
                 namespaces.remove(key.name());
             } else if (namespaces.add(key.name())) {
                 queue.accept(key.name());

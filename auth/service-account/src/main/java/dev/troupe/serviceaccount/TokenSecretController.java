@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -90,7 +91,7 @@ public final class TokenSecretController implements Reconciler<ResourceKey> {
     }
 
     private static String annotation(ObjectNode secret, String name) {
-        return Json.text(secret.path("metadata").path("annotations"), name);
+        return ObjectMetaView.of(secret).annotation(name);
     }
 
     @Override

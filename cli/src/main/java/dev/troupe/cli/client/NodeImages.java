@@ -2,6 +2,7 @@ package dev.troupe.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.apiserver.node.NodeAddress;
 import dev.troupe.apiserver.node.NodePeer;
 import dev.troupe.node.server.KubeletServer;
@@ -36,7 +37,7 @@ public final class NodeImages implements AutoCloseable {
         NodeImages nodes = new NodeImages(new ApiHttpClient(credentials.tls(), CONNECT_LIMIT));
         JsonNode list = nodes.ask(HttpRequest.newBuilder(credentials.server().resolve("/api/v1/nodes")));
         for (JsonNode node : list.path("items")) {
-            NodeAddress address = NodeAddress.of(node);
+            NodeAddress address = NodeAddress.of(NodeView.of(node));
             nodes.addresses.put(
                     node.at("/metadata/name").asText(),
                     URI.create("https://" + address.host() + ':' + address.port() + KubeletServer.IMAGES_PATH));

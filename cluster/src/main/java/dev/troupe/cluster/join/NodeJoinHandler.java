@@ -2,7 +2,6 @@ package dev.troupe.cluster.join;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
@@ -159,7 +158,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         return !known.byName().containsValue(part.getAsInt())
                 && parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
                         .filter(other -> !other.key().name().equals(node))
-                        .flatMap(other -> IpNetwork.read(Json.text(other.tree().path("spec"), "podCIDR")).stream())
+                        .flatMap(other -> IpNetwork.read(other.asNode().spec().podCIDR()).stream())
                         .noneMatch(addresses::overlaps);
     }
 
@@ -270,11 +269,11 @@ public final class NodeJoinHandler implements NodeJoinService {
     }
 
     private static boolean isReady(StoredObject node) {
-        return Conditions.isTrue(node.tree(), "Ready");
+        return node.asNode().status().isReady();
     }
 
     private static List<String> addresses(StoredObject node) {
-        return node.tree().path("status").path("addresses").findValuesAsText("address");
+        return node.asNode().status().addresses();
     }
 
     private static ApiException refused(int code, String reason, String message) {

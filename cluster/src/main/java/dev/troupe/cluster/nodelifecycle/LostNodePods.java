@@ -7,9 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
-import dev.troupe.api.Timestamps;
 import dev.troupe.api.select.Taint;
-import dev.troupe.api.select.Toleration;
 import dev.troupe.cluster.nodelifecycle.plan.Brake;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
 import dev.troupe.cluster.nodelifecycle.plan.NodeSummary;
@@ -159,15 +157,14 @@ final class LostNodePods {
         if (node.reachability() == NodeReachability.HERE) {
             return stop(pod);
         }
-        return ExclusivePods.is(pod.view()) && !node.fenced() ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE);
+        return ExclusivePods.is(pod) && !node.fenced() ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE);
     }
 
     private CompletionStage<ReconcileResult> ofLostNode(StoredObject pod, State state, NodeSummary node) {
         Taint off = node.outOfService();
         if (off != null
                 && (pod.header().terminating()
-                        || Toleration.of(pod.view().at("/spec/tolerations")).stream()
-                                .noneMatch(each -> each.tolerates(off)))) {
+                        || pod.asPod().spec().tolerations().stream().noneMatch(each -> each.tolerates(off)))) {
             return deleteNow(pod, "PodGC: node is out of service");
         }
         Duration stopAfter = state.fenced() && state.brake() == Brake.NONE
@@ -233,7 +230,7 @@ final class LostNodePods {
 
     /** Deletes a pod with its own grace period; if its node's agent does not stop it in time, immediately. */
     private CompletionStage<ReconcileResult> stop(StoredObject pod) {
-        Instant deletion = Timestamps.parse(Json.text(pod.tree().path("metadata"), "deletionTimestamp"));
+        Instant deletion = pod.metadata().deletionTimestamp();
         if (deletion == null) {
             return ReconcileResult.of(writer.strategicStatus(pod.key(), disruption(pod, NO_NODE))
                     .thenCompose(marked -> writer.delete(pod.key(), pod.header().uid())));
@@ -242,7 +239,7 @@ final class LostNodePods {
         if (left.isPositive()) {
             return again(left);
         }
-        return ExclusivePods.is(pod.tree()) ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE);
+        return ExclusivePods.is(pod) ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE);
     }
 
     /** Marks the pod as failed first: those who count it, as its Job, must know that it has not succeeded. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
 import dev.troupe.cluster.nodelifecycle.plan.Brake;
@@ -183,14 +184,14 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
     }
 
     private CompletionStage<ReconcileResult> updateHealth(StoredObject node, NodeReachability reachability) {
-        ObjectNode tree = node.tree();
-        ObjectNode status = NodeHealthPlan.statusPatch(tree, reachability, now());
+        NodeView view = node.asNode();
+        ObjectNode status = NodeHealthPlan.statusPatch(view, reachability, now());
         if (status != null) {
             String message = "Node " + node.key().name() + " status is now: NodeNotReady";
             context.events().record(node, "", "Normal", "NodeNotReady", message, COMPONENT);
             return ReconcileResult.of(writer.status(node.key(), status));
         }
-        ObjectNode taints = NodeHealthPlan.taintPatch(tree, Long.toString(node.revision()), reachability, now());
+        ObjectNode taints = NodeHealthPlan.taintPatch(view, Long.toString(node.revision()), reachability, now());
         return taints == null ? ReconcileResult.nothing() : ReconcileResult.of(writer.merge(node.key(), taints));
     }
 

@@ -1,10 +1,9 @@
 package dev.troupe.cluster.nodelifecycle;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.PodView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -71,12 +70,12 @@ public final class TerminatedPods implements Reconciler<String> {
             inOrder.remove(before);
         }
         if (change.type() != Change.Type.DELETED && !pod.header().terminating() && PodPhases.finished(pod)) {
-            JsonNode tree = pod.view();
+            PodView view = pod.asPod();
             Finished finished = new Finished(
                     pod.key(),
                     pod.header().uid(),
-                    Json.text(tree.path("status"), "reason").equals("Evicted"),
-                    Json.text(tree.path("metadata"), "creationTimestamp"));
+                    view.status().reason().equals("Evicted"),
+                    view.metadata().creationTimestampText());
             byKey.put(pod.key(), finished);
             inOrder.add(finished);
         }

@@ -87,10 +87,6 @@ final class OwnObject implements Reconciler<ResourceKey> {
         if (self == null || actedOn == null || self.revision() == actedOn.revision()) {
             return false;
         }
-        return !failed || generation(self) != generation(actedOn);
-    }
-
-    private static long generation(StoredObject object) {
-        return object.tree().path("metadata").path("generation").asLong();
+        return !failed || self.metadata().generation() != actedOn.metadata().generation();
     }
 }

@@ -7,6 +7,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.customresource.CustomDefinition;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -89,7 +90,7 @@ public final class CustomKinds {
                 && before.path("status")
                         .path("acceptedNames")
                         .equals(after.path("status").path("acceptedNames"))
-                && before.path("metadata").has("deletionTimestamp")
-                        == after.path("metadata").has("deletionTimestamp");
+                && ObjectMetaView.of(before).isTerminating()
+                        == ObjectMetaView.of(after).isTerminating();
     }
 }

@@ -7,6 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -113,7 +114,8 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
         if (definition == null) {
             return ReconcileResult.nothing();
         }
-        return definition.path("metadata").has("deletionTimestamp") ? empty(key, definition) : accept(key, definition);
+        Instant deleted = ObjectMetaView.of(definition).deletionTimestamp();
+        return deleted != null ? empty(key, ObjectMetaView.of(definition), deleted) : accept(key, definition);
     }
 
     private CompletionStage<ReconcileResult> accept(ResourceKey key, ObjectNode definition) {
@@ -149,15 +151,15 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
             return ReconcileResult.nothing();
         }
         ObjectNode patch = Json.object();
-        patch.putObject("metadata").put("uid", Json.text(definition.path("metadata"), "uid"));
+        patch.putObject("metadata").put("uid", ObjectMetaView.of(definition).uid());
         patch.set("status", next.path("status"));
         return ReconcileResult.of(writer.status(key, patch));
     }
 
-    private CompletionStage<ReconcileResult> empty(ResourceKey key, ObjectNode definition) {
+    private CompletionStage<ReconcileResult> empty(ResourceKey key, ObjectMetaView definition, Instant deleted) {
         ArrayNode finalizers = Json.array();
-        JsonNode present = definition.path("metadata").path("finalizers");
-        Json.texts(present).stream()
+        List<String> present = definition.finalizers();
+        present.stream()
                 .filter(finalizer -> !finalizer.equals(DefinitionStrategy.CLEANUP))
                 .forEach(finalizers::add);
         if (finalizers.size() == present.size()) {
@@ -178,15 +180,13 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
                     ? deletions
                     : deletions.thenApply(ReconcileResult.again(NEXT_GROUP)::and);
         }
-        Instant deleted = Instant.parse(Json.text(definition.path("metadata"), "deletionTimestamp"));
+
         Duration wait = Duration.between(context.clock().instant(), deleted.plus(GRACE));
         if (wait.isPositive()) {
             return ReconcileResult.nothing().thenApply(ReconcileResult.again(wait)::and);
         }
         ObjectNode patch = Json.object();
-        patch.putObject("metadata")
-                .put("uid", Json.text(definition.path("metadata"), "uid"))
-                .set("finalizers", finalizers);
+        patch.putObject("metadata").put("uid", definition.uid()).set("finalizers", finalizers);
         return ReconcileResult.of(writer.merge(key, patch));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -68,7 +69,7 @@ public final class EventExpiry implements Reconciler<ResourceKey> {
     }
 
     private static Instant end(JsonNode event) {
-        String created = event.path("metadata").path("creationTimestamp").asText();
+        String created = ObjectMetaView.of(event).creationTimestampText();
         Instant earliest = time(created).plus(SHORTEST_LIFE);
         Instant end = time(event.path("lastTimestamp").asText(created)).plus(TIME_TO_LIVE);
         return end.isAfter(earliest) ? end : earliest;

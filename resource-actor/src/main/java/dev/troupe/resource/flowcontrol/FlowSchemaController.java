@@ -7,6 +7,7 @@ import dev.troupe.api.DefaultFlowControl;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -96,13 +97,14 @@ public final class FlowSchemaController implements Reconciler<ResourceKey> {
 
     /** Restores the default spec, unless a user has changed a suggested object; returns whether anything changed. */
     private static boolean revise(ObjectNode tree, ObjectNode wanted, boolean mandatory) {
-        ObjectNode metadata = Json.child(tree, "metadata");
-        String mark = Json.text(metadata.path("annotations"), DefaultFlowControl.AUTO_UPDATE);
-        boolean untouched = metadata.path("generation").asLong() == 1;
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
+        String mark = metadata.annotation(DefaultFlowControl.AUTO_UPDATE);
+        boolean untouched = metadata.generation() == 1;
         boolean follows = mandatory || mark.equals("true") || (!mark.equals("false") && untouched);
         boolean changed = !mark.equals(Boolean.toString(follows));
         if (changed) {
-            Json.child(metadata, "annotations").put(DefaultFlowControl.AUTO_UPDATE, Boolean.toString(follows));
+            Json.child(Json.child(tree, "metadata"), "annotations")
+                    .put(DefaultFlowControl.AUTO_UPDATE, Boolean.toString(follows));
         }
         if (follows && !tree.path("spec").equals(wanted.path("spec"))) {
             tree.set("spec", wanted.path("spec").deepCopy());

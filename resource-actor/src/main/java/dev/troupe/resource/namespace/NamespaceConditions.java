@@ -22,8 +22,8 @@ final class NamespaceConditions {
         for (StoredObject object : remaining) {
             String resource = object.key().resource();
             resources.merge(resource.indexOf('.') < 0 ? resource + '.' : resource, 1, Integer::sum);
-            for (JsonNode finalizer : object.tree().path("metadata").path("finalizers")) {
-                finalizers.merge(finalizer.asText(), 1, Integer::sum);
+            for (String finalizer : object.metadata().finalizers()) {
+                finalizers.merge(finalizer, 1, Integer::sum);
             }
         }
         set(

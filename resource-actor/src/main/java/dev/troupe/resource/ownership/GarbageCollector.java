@@ -1,6 +1,5 @@
 package dev.troupe.resource.ownership;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -8,6 +7,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.OwnerReferenceView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -187,8 +187,8 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     /** This changes the owner references, so the collector checks the object again. */
     private CompletionStage<ReconcileResult> unblockOwners(StoredObject object) {
         ArrayNode owners = Json.array();
-        for (JsonNode owner : object.tree().path("metadata").path("ownerReferences")) {
-            owners.add(((ObjectNode) owner.deepCopy()).put("blockOwnerDeletion", false));
+        for (OwnerReferenceView owner : object.metadata().ownerReferences()) {
+            owners.add(owner.copy().put("blockOwnerDeletion", false));
         }
         return patchMetadata(object, "ownerReferences", owners);
     }
@@ -241,19 +241,14 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     }
 
     private static boolean hasFinalizer(StoredObject object, String finalizer) {
-        for (JsonNode entry : object.tree().path("metadata").path("finalizers")) {
-            if (entry.asText().equals(finalizer)) {
-                return true;
-            }
-        }
-        return false;
+        return object.metadata().finalizers().contains(finalizer);
     }
 
     private CompletionStage<ReconcileResult> patchOwners(StoredObject object, List<ObjectHeader.Owner> keep) {
         ArrayNode owners = Json.array();
-        for (JsonNode owner : object.tree().path("metadata").path("ownerReferences")) {
-            if (keep.stream().anyMatch(o -> o.uid().equals(owner.path("uid").asText()))) {
-                owners.add(owner);
+        for (OwnerReferenceView owner : object.metadata().ownerReferences()) {
+            if (keep.stream().anyMatch(o -> o.uid().equals(owner.uid()))) {
+                owners.add(owner.copy());
             }
         }
         return patchMetadata(object, "ownerReferences", owners);
@@ -261,8 +256,8 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
 
     private CompletionStage<ReconcileResult> removeFinalizer(StoredObject object, String finalizer) {
         ArrayNode finalizers = Json.array();
-        for (JsonNode entry : object.tree().path("metadata").path("finalizers")) {
-            if (!entry.asText().equals(finalizer)) {
+        for (String entry : object.metadata().finalizers()) {
+            if (!entry.equals(finalizer)) {
                 finalizers.add(entry);
             }
         }

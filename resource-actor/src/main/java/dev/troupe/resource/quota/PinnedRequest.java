@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.patch.Patches;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 
@@ -56,7 +57,7 @@ final class PinnedRequest {
     }
 
     private static boolean hasVersion(JsonNode object) {
-        String version = Json.text(object.path("metadata"), VERSION);
+        String version = ObjectMetaView.of(object).resourceVersion();
         return !version.isEmpty() && !version.equals("0");
     }
 }

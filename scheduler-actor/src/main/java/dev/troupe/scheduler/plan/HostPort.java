@@ -1,7 +1,8 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.ContainerPortView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,29 +14,17 @@ import java.util.List;
 public record HostPort(String address, String protocol, int port) {
     private static final String ANY = "0.0.0.0";
 
-    static List<HostPort> of(JsonNode spec) {
+    static List<HostPort> of(PodSpecView spec) {
         List<HostPort> list = new ArrayList<>();
-        collect(spec.path("containers"), false, list);
-        collect(spec.path("initContainers"), true, list);
-        return List.copyOf(list);
-    }
-
-    /** Of the init containers, only sidecars keep their ports while the pod runs. */
-    private static void collect(JsonNode containers, boolean onlySidecars, List<HostPort> into) {
-        for (JsonNode container : containers) {
-            if (onlySidecars && !Json.text(container, "restartPolicy").equals("Always")) {
-                continue;
-            }
-            for (JsonNode port : container.path("ports")) {
-                int hostPort = port.path("hostPort").asInt();
-                if (hostPort > 0) {
-                    String address = Json.text(port, "hostIP");
-                    String protocol = Json.text(port, "protocol");
-                    into.add(new HostPort(
-                            address.isEmpty() ? ANY : address, protocol.isEmpty() ? "TCP" : protocol, hostPort));
+        for (ContainerView container : spec.containersAndSidecars()) {
+            for (ContainerPortView port : container.ports()) {
+                if (port.hostPort() > 0) {
+                    list.add(new HostPort(
+                            port.hostIP().isEmpty() ? ANY : port.hostIP(), port.protocol(), port.hostPort()));
                 }
             }
         }
+        return List.copyOf(list);
     }
 
     public boolean conflictsWith(HostPort other) {

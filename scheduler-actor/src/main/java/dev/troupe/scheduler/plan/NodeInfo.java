@@ -1,8 +1,7 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.select.Taint;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -23,15 +22,14 @@ record NodeInfo(
         Map<Integer, Long> allocatableScalars) {
 
     static NodeInfo of(StoredObject node, ScalarResourceIndex names) {
-        ObjectNode tree = node.tree();
-        JsonNode spec = tree.path("spec");
-        ResourceAmounts allocatable = ResourceAmounts.of(tree.path("status").path("allocatable"));
+        NodeView view = node.asNode();
+        ResourceAmounts allocatable = ResourceAmounts.of(view.status().allocatable());
         Map<Integer, Long> scalars = new HashMap<>();
         allocatable.scalarNames().forEach(name -> scalars.put(names.number(name), allocatable.get(name)));
         return new NodeInfo(
                 node.key().name(),
-                spec.path("unschedulable").asBoolean(false),
-                Taint.of(spec.path("taints")),
+                view.spec().unschedulable(),
+                view.spec().taints(),
                 node.header().labels(),
                 allocatable.get(ResourceAmounts.CPU),
                 allocatable.get(ResourceAmounts.MEMORY),

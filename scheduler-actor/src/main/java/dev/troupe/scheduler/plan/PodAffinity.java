@@ -1,6 +1,7 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.AffinityView;
+import dev.troupe.api.view.PodAffinityView;
 import java.util.List;
 
 /**
@@ -18,18 +19,17 @@ public record PodAffinity(
         List<PodAffinityTerm> ratherFar) {
     private static final PodAffinity NONE = new PodAffinity(List.of(), List.of(), List.of(), List.of());
 
-    /** Parses {@code spec.affinity}. */
-    static PodAffinity of(JsonNode affinity, String namespace) {
-        JsonNode near = affinity.path("podAffinity");
-        JsonNode far = affinity.path("podAntiAffinity");
-        if (near.isMissingNode() && far.isMissingNode()) {
+    static PodAffinity of(AffinityView affinity, String namespace) {
+        PodAffinityView near = affinity.podAffinity();
+        PodAffinityView far = affinity.podAntiAffinity();
+        if (!near.exists() && !far.exists()) {
             return NONE;
         }
         return new PodAffinity(
-                PodAffinityTerm.required(near, namespace),
-                PodAffinityTerm.required(far, namespace),
-                PodAffinityTerm.preferred(near, namespace),
-                PodAffinityTerm.preferred(far, namespace));
+                PodAffinityTerm.listOf(near.required(), namespace),
+                PodAffinityTerm.listOf(far.required(), namespace),
+                PodAffinityTerm.listOf(near.preferred(), namespace),
+                PodAffinityTerm.listOf(far.preferred(), namespace));
     }
 
     public boolean requiresNothing() {

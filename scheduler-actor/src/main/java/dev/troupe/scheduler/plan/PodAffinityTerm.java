@@ -1,9 +1,7 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
-import java.util.ArrayList;
+import dev.troupe.api.view.PodAffinityTermView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,44 +23,18 @@ public record PodAffinityTerm(
         @Nullable LabelSelector namespaceSelector,
         int weight) {
 
-    /** Required terms. */
-    static List<PodAffinityTerm> required(JsonNode affinity, String ownNamespace) {
-        List<PodAffinityTerm> terms = new ArrayList<>();
-        for (JsonNode term : affinity.path("requiredDuringSchedulingIgnoredDuringExecution")) {
-            terms.add(of(term, ownNamespace, 0));
-        }
-        return List.copyOf(terms);
+    static List<PodAffinityTerm> listOf(List<PodAffinityTermView> terms, String ownNamespace) {
+        return terms.stream().map(term -> of(term, ownNamespace)).toList();
     }
 
-    /** Preferred terms with their weights. */
-    static List<PodAffinityTerm> preferred(JsonNode affinity, String ownNamespace) {
-        List<PodAffinityTerm> terms = new ArrayList<>();
-        for (JsonNode term : affinity.path("preferredDuringSchedulingIgnoredDuringExecution")) {
-            terms.add(of(
-                    term.path("podAffinityTerm"),
-                    ownNamespace,
-                    term.path("weight").asInt()));
-        }
-        return List.copyOf(terms);
-    }
-
-    private static PodAffinityTerm of(JsonNode term, String ownNamespace, int weight) {
-        Set<String> namespaces = new HashSet<>();
-        term.path("namespaces").forEach(namespace -> namespaces.add(namespace.asText()));
-        LabelSelector namespaceSelector = selector(term.path("namespaceSelector"));
+    private static PodAffinityTerm of(PodAffinityTermView term, String ownNamespace) {
+        Set<String> namespaces = new HashSet<>(term.namespaces());
+        LabelSelector namespaceSelector = term.namespaceSelector();
         if (namespaces.isEmpty() && namespaceSelector == null) {
             namespaces.add(ownNamespace);
         }
         return new PodAffinityTerm(
-                Json.text(term, "topologyKey"),
-                selector(term.path("labelSelector")),
-                Set.copyOf(namespaces),
-                namespaceSelector,
-                weight);
-    }
-
-    private static @Nullable LabelSelector selector(JsonNode selector) {
-        return selector.isObject() ? LabelSelector.of(selector) : null;
+                term.topologyKey(), term.labelSelector(), Set.copyOf(namespaces), namespaceSelector, term.weight());
     }
 
     /** Whether a pod matches the term. */

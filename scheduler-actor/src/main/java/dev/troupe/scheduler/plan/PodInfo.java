@@ -1,24 +1,23 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.NodeSelectorTerm;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
+import dev.troupe.api.view.AffinityView;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduler's view of a pod, parsed once for each change.
+ * What the scheduler keeps of a pod. It is read from the {@link PodView} once for each change.
  *
  * @param object the parsed object
  * @param nodeName the node to which it is bound, empty while it is pending
@@ -44,7 +43,7 @@ public record PodInfo(
         List<Toleration> tolerations,
         Map<String, String> nodeSelector,
         @Nullable List<NodeSelectorTerm> requiredTerms,
-        List<Preferred> preferred,
+        List<AffinityView.PreferredNodes> preferred,
         List<HostPort> hostPorts,
         PodAffinity affinity,
         List<SpreadConstraint> spread,
@@ -53,41 +52,32 @@ public record PodInfo(
     private static final byte[] NO_TEXT = {};
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
 
-    /** A preference for nodes with its weight from 1 to 100. */
-    public record Preferred(int weight, NodeSelectorTerm term) {}
-
     public static PodInfo of(StoredObject object, ScalarResourceIndex names) {
-        JsonNode tree = object.view();
-        JsonNode spec = tree.path("spec");
-        String phase = Json.text(tree.path("status"), "phase");
-        String scheduler = Json.text(spec, "schedulerName");
-        JsonNode affinity = spec.path("affinity").path("nodeAffinity");
-        JsonNode required = affinity.path("requiredDuringSchedulingIgnoredDuringExecution");
-        List<Preferred> preferred = new ArrayList<>();
-        for (JsonNode term : affinity.path("preferredDuringSchedulingIgnoredDuringExecution")) {
-            preferred.add(new Preferred(term.path("weight").asInt(), NodeSelectorTerm.of(term.path("preference"))));
-        }
+        PodView pod = object.asPod();
+        PodSpecView spec = pod.spec();
+        String scheduler = spec.schedulerName();
+        AffinityView affinity = spec.affinity();
         return new PodInfo(
                 object,
                 object.header().nodeName(),
-                phase.equals("Succeeded") || phase.equals("Failed"),
-                !spec.path("schedulingGates").isEmpty(),
+                pod.status().isFinished(),
+                !spec.schedulingGates().isEmpty(),
                 scheduler.isEmpty() ? DEFAULT_SCHEDULER : scheduler,
-                PodPriority.of(tree),
-                PodRequests.of(tree, names),
-                Toleration.of(spec.path("tolerations")),
-                texts(spec.path("nodeSelector")),
-                required.isObject() ? NodeSelectorTerm.listOf(required.path("nodeSelectorTerms")) : null,
-                List.copyOf(preferred),
+                PodPriority.of(pod),
+                PodRequests.of(pod, names),
+                spec.tolerations(),
+                Map.copyOf(spec.nodeSelector()),
+                affinity.requiredNodes(),
+                List.copyOf(affinity.preferredNodes()),
                 HostPort.of(spec),
-                PodAffinity.of(spec.path("affinity"), object.key().namespace()),
+                PodAffinity.of(affinity, object.key().namespace()),
                 SpreadConstraint.of(
-                        spec.path("topologySpreadConstraints"), object.header().labels()),
+                        spec.topologySpreadConstraints(), object.header().labels()),
                 PodClaims.of(object.key().name(), spec).stream()
                         .map(name -> new ResourceKey(
                                 Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), name))
                         .toList(),
-                refusal(Conditions.find(tree, "PodScheduled")));
+                refusal(pod.status().condition("PodScheduled")));
     }
 
     public ResourceKey key() {
@@ -159,15 +149,7 @@ public record PodInfo(
         return false;
     }
 
-    private static String refusal(JsonNode scheduled) {
-        return Json.text(scheduled, "status").equals("False")
-                ? Json.text(scheduled, "reason") + ": " + Json.text(scheduled, "message")
-                : "";
-    }
-
-    static Map<String, String> texts(JsonNode fields) {
-        Map<String, String> texts = new HashMap<>();
-        fields.properties().forEach(e -> texts.put(e.getKey(), e.getValue().asText()));
-        return Map.copyOf(texts);
+    private static String refusal(ConditionView scheduled) {
+        return scheduled.isFalse() ? scheduled.reason() + ": " + scheduled.message() : "";
     }
 }

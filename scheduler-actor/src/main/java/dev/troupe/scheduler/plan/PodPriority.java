@@ -1,7 +1,6 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.PodView;
 
 /**
  * How important a pod is, compared to others.
@@ -13,12 +12,11 @@ import dev.troupe.api.Json;
  */
 public record PodPriority(int value, boolean preempts, String nominatedNode, String created) {
 
-    static PodPriority of(JsonNode pod) {
-        JsonNode spec = pod.path("spec");
+    static PodPriority of(PodView pod) {
         return new PodPriority(
-                spec.path("priority").asInt(0),
-                !Json.text(spec, "preemptionPolicy").equals("Never"),
-                Json.text(pod.path("status"), "nominatedNodeName"),
-                Json.text(pod.path("metadata"), "creationTimestamp"));
+                pod.spec().priority(),
+                !pod.spec().preemptionPolicy().equals("Never"),
+                pod.status().nominatedNodeName(),
+                pod.metadata().creationTimestampText());
     }
 }

@@ -1,10 +1,13 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
 import dev.troupe.api.quantity.ContainerSum;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodStatusView;
+import dev.troupe.api.view.PodView;
+import dev.troupe.api.view.ResourceListView;
+import dev.troupe.api.view.ResourceRequirementsView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +34,7 @@ public record PodRequests(
     private static final ContainerSum<ResourceAmounts> SUM =
             new ContainerSum<>(new ResourceAmounts(), ResourceAmounts::plus, ResourceAmounts::max);
 
-    static PodRequests of(JsonNode pod, ScalarResourceIndex names) {
+    static PodRequests of(PodView pod, ScalarResourceIndex names) {
         ResourceAmounts asked = sum(pod, false);
         ResourceAmounts assumed = sum(pod, true);
         List<String> scalarNames = asked.scalarNames();
@@ -64,52 +67,49 @@ public record PodRequests(
      * The sum of all containers, or the maximum that an init container needs together with the sidecars started before
      * it, plus the overhead. Requests of the pod itself replace the sum.
      */
-    private static ResourceAmounts sum(JsonNode pod, boolean assume) {
-        JsonNode spec = pod.path("spec");
-        JsonNode status = pod.path("status");
-        boolean infeasible =
-                Json.text(Conditions.find(pod, "PodResizePending"), "reason").equals("Infeasible");
+    private static ResourceAmounts sum(PodView pod, boolean assume) {
+        PodSpecView spec = pod.spec();
+        PodStatusView status = pod.status();
+        boolean infeasible = status.condition("PodResizePending").reason().equals("Infeasible");
         List<ResourceAmounts> containers = new ArrayList<>();
-        for (JsonNode container : spec.path("containers")) {
-            JsonNode seen = named(status.path("containerStatuses"), Json.text(container, "name"));
-            containers.add(request(container, seen, infeasible, assume));
+        for (ContainerView container : spec.containers()) {
+            containers.add(withAssumed(effective(container, status, infeasible), assume));
         }
         List<ContainerSum.Init<ResourceAmounts>> inits = new ArrayList<>();
-        for (JsonNode container : spec.path("initContainers")) {
-            boolean sidecar = Json.text(container, "restartPolicy").equals("Always");
-            JsonNode seen = sidecar
-                    ? named(status.path("initContainerStatuses"), Json.text(container, "name"))
-                    : MissingNode.getInstance();
-            inits.add(new ContainerSum.Init<>(sidecar, request(container, seen, infeasible, assume)));
+        for (ContainerView init : spec.initContainers()) {
+            ResourceAmounts amounts = init.isSidecar()
+                    ? effective(init, status, infeasible)
+                    : ResourceAmounts.of(init.resources().requests());
+            inits.add(new ContainerSum.Init<>(init.isSidecar(), withAssumed(amounts, assume)));
         }
         ResourceAmounts running = SUM.of(containers, inits);
-        running.override(effective(spec, status, infeasible));
-        return running.plus(ResourceAmounts.of(spec.path("overhead")));
+        running.override(effective(spec.resources(), status.resources(), status.allocatedResources(), infeasible));
+        return running.plus(ResourceAmounts.of(spec.overhead()));
     }
 
-    private static JsonNode named(JsonNode statuses, String container) {
-        for (JsonNode status : statuses) {
-            if (Json.text(status, "name").equals(container)) {
-                return status;
-            }
-        }
-        return MissingNode.getInstance();
+    private static ResourceAmounts effective(ContainerView container, PodStatusView pod, boolean infeasible) {
+        ContainerStatusView status = pod.containerStatus(container.name());
+        return effective(container.resources(), status.resources(), status.allocatedResources(), infeasible);
     }
 
     /**
      * The requests of a container, or of the pod as a whole.
      *
-     * @param status with the allocated and the actual resources, if it runs
+     * @param running the resources with which it runs; empty before that
      * @param infeasible whether the node will never grant the requested ones
      */
-    private static ResourceAmounts effective(JsonNode spec, JsonNode status, boolean infeasible) {
-        ResourceAmounts requested = ResourceAmounts.of(spec.path("resources").path("requests"));
-        JsonNode actual = status.path("resources").path("requests");
+    private static ResourceAmounts effective(
+            ResourceRequirementsView desired,
+            ResourceRequirementsView running,
+            ResourceListView allocated,
+            boolean infeasible) {
+        ResourceAmounts requested = ResourceAmounts.of(desired.requests());
+        ResourceListView actual = running.requests();
         if (actual.isEmpty()) {
             return requested;
         }
         ResourceAmounts highest = ResourceAmounts.of(actual);
-        highest = highest.max(ResourceAmounts.of(status.path("allocatedResources")));
+        highest = highest.max(ResourceAmounts.of(allocated));
         if (!infeasible) {
             highest = highest.max(requested);
         }
@@ -118,8 +118,7 @@ public record PodRequests(
         return highest;
     }
 
-    private static ResourceAmounts request(JsonNode container, JsonNode status, boolean infeasible, boolean assume) {
-        ResourceAmounts resources = effective(container, status, infeasible);
+    private static ResourceAmounts withAssumed(ResourceAmounts resources, boolean assume) {
         if (assume && !resources.has(ResourceAmounts.CPU)) {
             resources.put(ResourceAmounts.CPU, ASSUMED_MILLICORES);
         }

@@ -1,7 +1,6 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ResourceListView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +18,10 @@ final class ResourceAmounts {
 
     private final Map<String, Long> amounts = new HashMap<>();
 
-    static ResourceAmounts of(JsonNode quantities) {
+    static ResourceAmounts of(ResourceListView quantities) {
         ResourceAmounts resources = new ResourceAmounts();
-        quantities.properties().forEach(e -> {
-            Quantity quantity = Quantity.parse(e.getValue().asText());
-            resources.amounts.put(e.getKey(), e.getKey().equals(CPU) ? quantity.milliValue() : quantity.value());
-        });
+        quantities.forEach((name, quantity) ->
+                resources.amounts.put(name, name.equals(CPU) ? quantity.milliValue() : quantity.value()));
         return resources;
     }
 

@@ -1,8 +1,7 @@
 package dev.troupe.scheduler.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.TopologySpreadConstraintView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,26 +29,26 @@ public record SpreadConstraint(
         boolean honorAffinity,
         boolean honorTaints) {
 
-    static List<SpreadConstraint> of(JsonNode constraints, Map<String, String> podLabels) {
+    static List<SpreadConstraint> of(List<TopologySpreadConstraintView> constraints, Map<String, String> podLabels) {
         List<SpreadConstraint> list = new ArrayList<>();
-        for (JsonNode constraint : constraints) {
+        for (TopologySpreadConstraintView constraint : constraints) {
             Map<String, String> same = new HashMap<>();
-            for (JsonNode key : constraint.path("matchLabelKeys")) {
-                String value = podLabels.get(key.asText());
+            for (String key : constraint.matchLabelKeys()) {
+                String value = podLabels.get(key);
                 if (value != null) {
-                    same.put(key.asText(), value);
+                    same.put(key, value);
                 }
             }
-            JsonNode selector = constraint.path("labelSelector");
+
             list.add(new SpreadConstraint(
-                    Json.text(constraint, "topologyKey"),
-                    constraint.path("maxSkew").asInt(1),
-                    !Json.text(constraint, "whenUnsatisfiable").equals("ScheduleAnyway"),
-                    selector.isObject() ? LabelSelector.of(selector) : null,
+                    constraint.topologyKey(),
+                    constraint.maxSkew(),
+                    !constraint.whenUnsatisfiable().equals("ScheduleAnyway"),
+                    constraint.labelSelector(),
                     Map.copyOf(same),
-                    constraint.path("minDomains").asInt(1),
-                    !Json.text(constraint, "nodeAffinityPolicy").equals("Ignore"),
-                    Json.text(constraint, "nodeTaintsPolicy").equals("Honor")));
+                    constraint.minDomains(),
+                    !constraint.nodeAffinityPolicy().equals("Ignore"),
+                    constraint.nodeTaintsPolicy().equals("Honor")));
         }
         return List.copyOf(list);
     }

@@ -6,6 +6,7 @@ import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -139,7 +140,7 @@ final class NodePortAllocator {
                 WriteOptions.internal("service-claims", context.clock().instant());
         return context.objects()
                 .write(
-                        kept.path("metadata").has("resourceVersion")
+                        !ObjectMetaView.of(kept).resourceVersion().isEmpty()
                                 ? new WriteRequest.Update(KEY, "", kept, options)
                                 : new WriteRequest.Create(KEY, kept, options));
     }

@@ -3,6 +3,7 @@ package dev.troupe.service.dns;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -52,8 +53,8 @@ final class ServiceNames {
      */
     static ServiceNames of(String domain, JsonNode service, Collection<? extends JsonNode> slices) {
         ServiceNames names = new ServiceNames(domain);
-        JsonNode metadata = service.path("metadata");
-        String owner = Json.text(metadata, "name") + "." + Json.text(metadata, "namespace") + ".svc." + domain;
+        ObjectMetaView metadata = ObjectMetaView.of(service);
+        String owner = metadata.name() + "." + metadata.namespace() + ".svc." + domain;
         names.service(service, owner, slices);
         return names;
     }

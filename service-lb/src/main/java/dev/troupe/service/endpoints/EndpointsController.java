@@ -2,10 +2,11 @@ package dev.troupe.service.endpoints;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -172,7 +173,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
             plan = EndpointsPlan.of(
                     service.tree(),
                     parts.feed().list(pods).objects().stream()
-                            .map(StoredObject::tree)
+                            .map(StoredObject::asPod)
                             .toList());
             TopologyHints.add(service.tree(), plan.slices(), this::zoneOf);
         }
@@ -211,7 +212,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         List<CompletionStage<ReconcileResult>> writes = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (ObjectNode slice : slices) {
-            String name = Json.text(slice.path("metadata"), "name");
+            String name = ObjectMetaView.of(slice).name();
             names.add(name);
             writes.add(write(new ResourceKey(Resources.ENDPOINT_SLICES, key.namespace(), name), slice));
         }
@@ -233,21 +234,18 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
 
     /** The last control node serves the API to its pods also while they end because its machine shuts down. */
     private List<String> controlNodes() {
-        List<String> ready = controlNodes(node -> Conditions.isTrue(node, "Ready"));
+        List<String> ready = controlNodes(node -> node.status().isReady());
         return ready.isEmpty() ? controlNodes(ShutdownNotice::isOn) : ready;
     }
 
-    private List<String> controlNodes(Predicate<JsonNode> serving) {
+    private List<String> controlNodes(Predicate<NodeView> serving) {
         Set<String> addresses = new TreeSet<>();
         for (StoredObject node : parts.feed()
                 .list(FeedFilter.of(Resources.NODES)
                         .matching(n -> n.header().labels().containsKey(NodeKeys.CONTROL_LABEL)))
                 .objects()) {
-            boolean serves = serving.test(node.tree());
-            for (JsonNode address : node.tree().path("status").path("addresses")) {
-                if (serves && Json.text(address, "type").equals("InternalIP")) {
-                    addresses.add(Json.text(address, "address"));
-                }
+            if (serving.test(node.asNode())) {
+                addresses.addAll(node.asNode().status().internalIPs());
             }
         }
         return List.copyOf(addresses);
@@ -279,6 +277,8 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
                 return false;
             }
         }
-        return existing.at("/metadata/labels").equals(wanted.at("/metadata/labels"));
+        return ObjectMetaView.of(existing)
+                .labels()
+                .equals(ObjectMetaView.of(wanted).labels());
     }
 }

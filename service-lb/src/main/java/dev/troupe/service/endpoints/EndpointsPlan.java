@@ -3,16 +3,17 @@ package dev.troupe.service.endpoints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ContainerPortView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
@@ -36,7 +37,6 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
     private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int SUFFIX_LENGTH = 5;
     private static final int LONGEST_NAME = 57;
-    private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
     /**
      * A pod, or another server, behind a Service.
@@ -55,16 +55,16 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
      *
      * @param pods those that its selector matches
      */
-    static EndpointsPlan of(JsonNode service, List<? extends JsonNode> pods) {
+    static EndpointsPlan of(JsonNode service, List<PodView> pods) {
         boolean evenUnready = service.at("/spec/publishNotReadyAddresses").asBoolean();
         List<Backend> backends = new ArrayList<>();
-        for (JsonNode pod : pods) {
-            String address = Json.text(pod.path("status"), "podIP");
-            if (IpAddress.readV4(address).isEmpty() || ENDED.contains(Json.text(pod.path("status"), "phase"))) {
+        for (PodView pod : pods) {
+            String address = pod.status().podIP();
+            if (IpAddress.readV4(address).isEmpty() || pod.status().isFinished()) {
                 continue;
             }
-            boolean serving = evenUnready || isReady(pod);
-            boolean terminating = pod.path("metadata").has("deletionTimestamp");
+            boolean serving = evenUnready || pod.status().isReady();
+            boolean terminating = pod.metadata().isTerminating();
             backends.add(new Backend(
                     address,
                     serving && (evenUnready || !terminating),
@@ -116,7 +116,8 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
                 .toList();
         EndpointsPlan plan = of(service, new ArrayList<>(backends), service, MANAGER);
         // Clients expect this slice under its fixed name.
-        Json.child(plan.slices().getFirst(), "metadata").put("name", Json.text(service.path("metadata"), "name"));
+        Json.child(plan.slices().getFirst(), "metadata")
+                .put("name", ObjectMetaView.of(service).name());
         return plan;
     }
 
@@ -127,8 +128,8 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
                 .add(backend));
         List<ObjectNode> slices = new ArrayList<>();
         ObjectNode endpoints = object(service, "v1", "Endpoints");
-        ObjectNode metadata = (ObjectNode) endpoints.get("metadata");
-        metadata.put("name", Json.text(service.path("metadata"), "name"));
+        ObjectNode metadata = Json.child(endpoints, "metadata");
+        metadata.put("name", ObjectMetaView.of(service).name());
         copyLabels(service, metadata);
         Json.child(metadata, "labels").put("endpoints.kubernetes.io/managed-by", "endpoint-controller");
         ArrayNode subsets = Json.array();
@@ -150,13 +151,13 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
 
     private static ObjectNode object(JsonNode service, String version, String kind) {
         ObjectNode object = Json.object().put("apiVersion", version).put("kind", kind);
-        object.putObject("metadata").put("namespace", Json.text(service.path("metadata"), "namespace"));
+        object.putObject("metadata").put("namespace", ObjectMetaView.of(service).namespace());
         return object;
     }
 
     private static void copyLabels(JsonNode service, ObjectNode metadata) {
-        ObjectNode labels = metadata.putObject("labels");
-        service.at("/metadata/labels").properties().forEach(label -> labels.set(label.getKey(), label.getValue()));
+        ObjectNode labels = ObjectMetaView.of(service).copyLabels();
+        metadata.set("labels", labels);
         if (Json.text(service.path("spec"), "clusterIP").equals("None")) {
             labels.put(HEADLESS_LABEL, "");
         }
@@ -165,9 +166,9 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
     private static ObjectNode slice(
             JsonNode service, JsonNode owner, String manager, int index, List<Backend> backends) {
         ObjectNode slice = object(service, "discovery.k8s.io/v1", "EndpointSlice");
-        String name = Json.text(service.path("metadata"), "name");
-        String uid = Json.text(owner.path("metadata"), "uid");
-        ObjectNode metadata = (ObjectNode) slice.get("metadata");
+        String name = ObjectMetaView.of(service).name();
+        String uid = ObjectMetaView.of(owner).uid();
+        ObjectNode metadata = Json.child(slice, "metadata");
         metadata.put(
                 "name",
                 (name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name) + "-"
@@ -224,28 +225,24 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
         }
     }
 
-    private static ObjectNode describe(JsonNode service, JsonNode pod) {
+    private static ObjectNode describe(JsonNode service, PodView pod) {
         ObjectNode more = Json.object();
-        String hostname = Json.text(pod.path("spec"), "hostname");
-        String domain = Json.text(pod.path("spec"), "subdomain");
-        if (!hostname.isEmpty() && domain.equals(Json.text(service.path("metadata"), "name"))) {
+        String hostname = pod.spec().hostname();
+        String domain = pod.spec().subdomain();
+        if (!hostname.isEmpty() && domain.equals(ObjectMetaView.of(service).name())) {
             more.put("hostname", hostname);
         }
-        more.put("nodeName", Json.text(pod.path("spec"), "nodeName"));
+        more.put("nodeName", pod.spec().nodeName());
         more.putObject("targetRef")
                 .put("kind", "Pod")
-                .put("name", Json.text(pod.path("metadata"), "name"))
-                .put("namespace", Json.text(pod.path("metadata"), "namespace"))
-                .put("uid", Json.text(pod.path("metadata"), "uid"));
+                .put("name", pod.metadata().name())
+                .put("namespace", pod.metadata().namespace())
+                .put("uid", pod.metadata().uid());
         return more;
     }
 
-    private static boolean isReady(JsonNode pod) {
-        return Conditions.isTrue(pod, "Ready");
-    }
-
     /** The ports of this pod; pods with other numbers for the same names are a separate group. */
-    private static ArrayNode ports(JsonNode service, JsonNode pod) {
+    private static ArrayNode ports(JsonNode service, PodView pod) {
         ArrayNode ports = Json.array();
         for (JsonNode port : service.at("/spec/ports")) {
             JsonNode target = port.path("targetPort");
@@ -268,15 +265,11 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
         return port;
     }
 
-    private static int named(JsonNode pod, String name, String protocol) {
-        Set<JsonNode> containers = new HashSet<>();
-        pod.at("/spec/containers").forEach(containers::add);
-        pod.at("/spec/initContainers").forEach(containers::add);
-        for (JsonNode container : containers) {
-            for (JsonNode port : container.path("ports")) {
-                String has = Json.text(port, "protocol");
-                if (Json.text(port, "name").equals(name) && (has.isEmpty() ? "TCP" : has).equals(protocol)) {
-                    return port.path("containerPort").asInt();
+    private static int named(PodView pod, String name, String protocol) {
+        for (ContainerView container : pod.spec().allContainers()) {
+            for (ContainerPortView port : container.ports()) {
+                if (port.name().equals(name) && port.protocol().equals(protocol)) {
+                    return port.containerPort();
                 }
             }
         }

@@ -67,7 +67,7 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
         String name = change.object().key().name();
         String address = change.type() == Change.Type.DELETED
                 ? ""
-                : IngressStatus.address(change.object().tree());
+                : IngressStatus.address(change.object().asNode());
         String before = address.isEmpty() ? addressOfNode.remove(name) : addressOfNode.put(name, address);
         return !address.equals(before == null ? "" : before);
     }

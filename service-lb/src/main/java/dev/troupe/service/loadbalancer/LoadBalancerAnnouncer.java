@@ -6,6 +6,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -187,9 +188,9 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         changed = true;
         ResourceKey key = change.object().key();
         boolean deleted = change.type() == Change.Type.DELETED;
-        JsonNode tree = change.object().tree();
         switch (key.resource()) {
             case Resources.SERVICES -> {
+                JsonNode tree = change.object().tree();
                 String service = key.namespace() + "/" + key.name();
                 // A Service with a class has its address from another load balancer, which announces it.
                 boolean others =
@@ -200,8 +201,9 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
                     services.put(service, tree);
                 }
             }
-            case Resources.ENDPOINT_SLICES -> sliceChanged(key.name(), tree, deleted);
-            default -> nodeChanged(key.name(), tree, deleted);
+            case Resources.ENDPOINT_SLICES ->
+                sliceChanged(key.name(), change.object().view(), deleted);
+            default -> nodeChanged(key.name(), change.object().asNode(), deleted);
         }
     }
 
@@ -226,7 +228,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
     }
 
-    private void nodeChanged(String name, JsonNode node, boolean deleted) {
+    private void nodeChanged(String name, NodeView node, boolean deleted) {
         nodeNames.values().removeIf(name::equals);
         excluded.remove(name);
         if (deleted) {
@@ -234,7 +236,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             return;
         }
         ServiceSpecs.nodeAddresses(node).forEach(address -> nodeNames.put(address.toString(), name));
-        if (node.at("/metadata/labels").has(EXCLUDED)) {
+        if (node.metadata().labels().containsKey(EXCLUDED)) {
             excluded.add(name);
         }
     }

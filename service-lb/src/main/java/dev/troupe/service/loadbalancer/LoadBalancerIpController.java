@@ -9,6 +9,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -106,7 +107,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
     private void nodeChanged(Change change, Consumer<String> queue) {
         Set<String> addresses = change.type() == Change.Type.DELETED
                 ? Set.of()
-                : ServiceSpecs.nodeAddresses(change.object().tree()).stream()
+                : ServiceSpecs.nodeAddresses(change.object().asNode()).stream()
                         .map(IpAddress::toString)
                         .collect(Collectors.toSet());
         if (pools.node(change.object().key().name(), addresses)) {
@@ -178,7 +179,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         }
         JsonNode tree = service.tree();
         String current = address(tree);
-        String pool = Json.text(tree.at("/metadata/annotations"), POOL_ANNOTATION);
+        String pool = ObjectMetaView.of(tree).annotation(POOL_ANNOTATION);
         try {
             String given = pools.assign(name, current, Json.text(tree.path("spec"), "loadBalancerIP"), pool);
             waiting.remove(name);

@@ -3,6 +3,8 @@ package dev.troupe.service.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,13 +26,13 @@ public final class ServiceSpecs {
 
     /** Whether nodes balance it; a label can exclude it. */
     public static boolean isBalanced(JsonNode service) {
-        return NOT_OURS.stream().noneMatch(service.at("/metadata/labels")::has);
+        return NOT_OURS.stream().noneMatch(ObjectMetaView.of(service).labels()::containsKey);
     }
 
     /** Whether nodes send connections to the endpoints of an EndpointSlice. */
     public static boolean isBalancedSlice(JsonNode slice) {
         return Json.text(slice, "addressType").equals("IPv4")
-                && !slice.at("/metadata/labels").has(HEADLESS_LABEL);
+                && !ObjectMetaView.of(slice).labels().containsKey(HEADLESS_LABEL);
     }
 
     /** Whether a Service has an address of its own. */
@@ -79,15 +81,15 @@ public final class ServiceSpecs {
 
     /** {@code namespace/name}. */
     public static String name(JsonNode object) {
-        JsonNode metadata = object.path("metadata");
-        return Json.text(metadata, "namespace") + "/" + Json.text(metadata, "name");
+        ObjectMetaView metadata = ObjectMetaView.of(object);
+        return metadata.namespace() + "/" + metadata.name();
     }
 
     /** The Service of an EndpointSlice, as {@code namespace/name}; empty for none. */
     public static String owner(JsonNode slice) {
-        JsonNode metadata = slice.path("metadata");
-        String name = Json.text(metadata.path("labels"), SERVICE_LABEL);
-        return name.isEmpty() ? "" : Json.text(metadata, "namespace") + "/" + name;
+        ObjectMetaView metadata = ObjectMetaView.of(slice);
+        String name = metadata.labels().getOrDefault(SERVICE_LABEL, "");
+        return name.isEmpty() ? "" : metadata.namespace() + "/" + name;
     }
 
     /** The addresses that a load balancer has assigned to it. */
@@ -105,12 +107,10 @@ public final class ServiceSpecs {
     }
 
     /** A Node's own addresses in the cluster's network. */
-    public static Set<IpAddress> nodeAddresses(JsonNode node) {
+    public static Set<IpAddress> nodeAddresses(NodeView node) {
         Set<IpAddress> addresses = new HashSet<>();
-        for (JsonNode address : node.at("/status/addresses")) {
-            if (Json.text(address, "type").equals("InternalIP")) {
-                IpAddress.readV4(Json.text(address, "address")).ifPresent(addresses::add);
-            }
+        for (String address : node.status().internalIPs()) {
+            IpAddress.readV4(address).ifPresent(addresses::add);
         }
         return addresses;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,10 @@ class EndpointsPlanTest {
                 """.formatted(name, address, ready ? "True" : "False", port));
     }
 
+    private static EndpointsPlan plan(JsonNode service, List<ObjectNode> pods) {
+        return EndpointsPlan.of(service, pods.stream().map(PodView::of).toList());
+    }
+
     private static ObjectNode ending(ObjectNode pod) {
         ((ObjectNode) pod.get("metadata")).put("deletionTimestamp", "2026-01-01T00:00:00Z");
         return pod;
@@ -36,7 +41,7 @@ class EndpointsPlanTest {
 
     @Test
     void tellsWhoIsReadyAndWhoIsNot() {
-        EndpointsPlan plan = EndpointsPlan.of(
+        EndpointsPlan plan = plan(
                 service(""),
                 List.of(
                         pod("a", "10.17.1.2", true, 8080),
@@ -60,7 +65,7 @@ class EndpointsPlanTest {
 
     @Test
     void publishesUnreadyPodsWhenAsked() {
-        EndpointsPlan plan = EndpointsPlan.of(
+        EndpointsPlan plan = plan(
                 service("\"publishNotReadyAddresses\": true,"),
                 List.of(pod("b", "10.17.1.3", false, 8080), ending(pod("c", "10.17.1.4", false, 8080))));
         assertThat(plan.endpoints().at("/subsets/0/addresses").findValuesAsText("ip"))
@@ -71,8 +76,8 @@ class EndpointsPlanTest {
 
     @Test
     void podsThatNameAPortDifferentlyAreASliceOfTheirOwn() {
-        EndpointsPlan plan = EndpointsPlan.of(
-                service(""), List.of(pod("a", "10.17.1.2", true, 8080), pod("b", "10.17.1.3", true, 9090)));
+        EndpointsPlan plan =
+                plan(service(""), List.of(pod("a", "10.17.1.2", true, 8080), pod("b", "10.17.1.3", true, 9090)));
         assertThat(plan.slices()).hasSize(2);
         assertThat(plan.endpoints().path("subsets")).hasSize(2);
     }
@@ -83,11 +88,11 @@ class EndpointsPlanTest {
         for (int i = 0; i < 250; i++) {
             pods.add(pod("p" + i, "10.17.1." + i % 256, true, 8080));
         }
-        EndpointsPlan plan = EndpointsPlan.of(service(""), pods);
+        EndpointsPlan plan = plan(service(""), pods);
         Set<String> names = new TreeSet<>();
         plan.slices().forEach(slice -> names.add(slice.at("/metadata/name").asText()));
         assertThat(names).hasSize(3).allMatch(name -> name.matches("web-[a-z0-9]{5}"));
-        assertThat(EndpointsPlan.of(service(""), pods.subList(0, 1))
+        assertThat(plan(service(""), pods.subList(0, 1))
                         .slices()
                         .getFirst()
                         .at("/metadata/name")
@@ -97,7 +102,7 @@ class EndpointsPlanTest {
 
     @Test
     void aServiceWithoutPodsHasAnEmptySlice() {
-        EndpointsPlan plan = EndpointsPlan.of(service(""), List.of());
+        EndpointsPlan plan = plan(service(""), List.of());
         assertThat(plan.slices()).hasSize(1);
         assertThat(plan.slices().getFirst().path("endpoints")).isEmpty();
         assertThat(plan.endpoints().has("subsets")).isFalse();
@@ -138,7 +143,7 @@ class EndpointsPlanTest {
     void portsTellWhatIsSpokenThere() {
         ObjectNode service = (ObjectNode) service("");
         ((ObjectNode) service.at("/spec/ports/0")).put("appProtocol", "kubernetes.io/h2c");
-        EndpointsPlan plan = EndpointsPlan.of(service, List.of(pod("a", "10.17.1.2", true, 8080)));
+        EndpointsPlan plan = plan(service, List.of(pod("a", "10.17.1.2", true, 8080)));
         assertThat(plan.slices().getFirst().at("/ports/0/appProtocol").asText()).isEqualTo("kubernetes.io/h2c");
         assertThat(plan.endpoints().at("/subsets/0/ports/0/appProtocol").asText())
                 .isEqualTo("kubernetes.io/h2c");

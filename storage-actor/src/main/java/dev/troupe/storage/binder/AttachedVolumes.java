@@ -39,12 +39,7 @@ final class AttachedVolumes {
         } else if (key.resource().equals(Resources.NODES) && change.type() == Change.Type.DELETED) {
             listed.remove(key.name());
         } else if (key.resource().equals(Resources.NODES)) {
-            List<String> names = change.object()
-                    .view()
-                    .at("/status/volumesAttached")
-                    .valueStream()
-                    .map(volume -> Json.text(volume, "name"))
-                    .toList();
+            List<String> names = change.object().asNode().status().volumesAttached();
             if (!names.equals(listed.put(key.name(), names))) {
                 queue.accept(KEY_PREFIX + key.name());
             }

@@ -224,12 +224,7 @@ final class BindingWriter {
 
     /** An external provisioner creates the volume when it sees the annotation. */
     CompletionStage<ReconcileResult> awaitProvisioner(Claim claim, String provisioner) {
-        String asked = claim.object()
-                .tree()
-                .path("metadata")
-                .path("annotations")
-                .path(VolumeAnnotations.PROVISIONER)
-                .asText();
+        String asked = claim.object().metadata().annotation(VolumeAnnotations.PROVISIONER);
         if (asked.equals(provisioner)) {
             return pending(
                     claim,

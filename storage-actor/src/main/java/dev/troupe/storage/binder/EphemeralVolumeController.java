@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.VolumeView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -64,11 +66,9 @@ public final class EphemeralVolumeController implements Reconciler<ResourceKey> 
         }
     }
 
-    private static List<JsonNode> ephemeral(StoredObject pod) {
-        return pod.tree()
-                .at("/spec/volumes")
-                .valueStream()
-                .filter(volume -> volume.has("ephemeral"))
+    private static List<VolumeView> ephemeral(StoredObject pod) {
+        return pod.asPod().spec().volumes().stream()
+                .filter(VolumeView::isEphemeral)
                 .toList();
     }
 
@@ -79,14 +79,14 @@ public final class EphemeralVolumeController implements Reconciler<ResourceKey> 
             return ReconcileResult.nothing();
         }
         List<CompletionStage<ReconcileResult>> writes = new ArrayList<>();
-        for (JsonNode volume : ephemeral(pod)) {
+        for (VolumeView volume : ephemeral(pod)) {
             writes.add(create(pod, volume));
         }
         return ReconcileResult.all(writes);
     }
 
-    private CompletionStage<ReconcileResult> create(StoredObject pod, JsonNode volume) {
-        String name = PodClaims.ephemeral(pod.key().name(), Json.text(volume, "name"));
+    private CompletionStage<ReconcileResult> create(StoredObject pod, VolumeView volume) {
+        String name = PodClaims.ephemeral(pod.key().name(), volume.name());
         ResourceKey key =
                 new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name);
         StoredObject existing = context.feed().find(key).orElse(null);
@@ -97,13 +97,15 @@ public final class EphemeralVolumeController implements Reconciler<ResourceKey> 
             }
             return ReconcileResult.nothing();
         }
-        JsonNode template = volume.path("ephemeral").path("volumeClaimTemplate");
+        JsonNode template = volume.copyVolumeClaimTemplate();
         ObjectNode claim = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
         ObjectNode metadata = claim.putObject("metadata").put("name", name).put("namespace", key.namespace());
-        for (String field : List.of("labels", "annotations")) {
-            if (template.path("metadata").has(field)) {
-                metadata.set(field, template.path("metadata").path(field));
-            }
+        ObjectMetaView given = ObjectMetaView.of(template);
+        if (!given.labels().isEmpty()) {
+            metadata.set("labels", given.copyLabels());
+        }
+        if (!given.annotations().isEmpty()) {
+            metadata.set("annotations", given.copyAnnotations());
         }
         metadata.putArray("ownerReferences")
                 .addObject()

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodStatusView;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -102,9 +105,10 @@ final class HelperPods {
             ObjectNode pod,
             Supplier<CompletionStage<ReconcileResult>> done,
             Function<String, CompletionStage<ReconcileResult>> failed) {
-        String name = pod.at("/metadata/name").asText();
+        String name = ObjectMetaView.of(pod).name();
         StoredObject former = formerPods.get(name);
-        if (former != null && !(former.header().terminating() && hasEnded(former))) {
+        if (former != null
+                && !(former.header().terminating() && former.asPod().status().isFinished())) {
             // Its result does not count, and it must not delete files once the volume has a new owner.
             return former.header().terminating() ? ReconcileResult.nothing() : writer.delete(former);
         }
@@ -119,8 +123,8 @@ final class HelperPods {
         if (present.header().terminating()) {
             return ReconcileResult.nothing();
         }
-        JsonNode status = present.tree().path("status");
-        switch (Json.text(status, "phase")) {
+        PodStatusView status = present.asPod().status();
+        switch (status.phase()) {
             case "Succeeded" -> {
                 failures.remove(name);
                 return writer.delete(present)
@@ -142,10 +146,6 @@ final class HelperPods {
         }
     }
 
-    private static boolean hasEnded(StoredObject pod) {
-        return List.of("Succeeded", "Failed").contains(Json.text(pod.view().path("status"), "phase"));
-    }
-
     /** Deletes the pod of a task that is not needed any more. */
     CompletionStage<ReconcileResult> stop(Task task, String volume) {
         StoredObject present = pods.get(task.prefix + volume);
@@ -153,10 +153,12 @@ final class HelperPods {
         return present == null || present.header().terminating() ? ReconcileResult.nothing() : writer.delete(present);
     }
 
-    private static String cause(JsonNode status) {
-        String ofPod = Json.text(status, "message");
-        String ofContainer = status.at("/containerStatuses/0/state/terminated/message")
-                .asText()
+    private static String cause(PodStatusView status) {
+        String ofPod = status.message();
+        String ofContainer = status.containerStatuses().stream()
+                .findFirst()
+                .map(ContainerStatusView::terminationMessage)
+                .orElse("")
                 .strip();
         String cause = ofPod.isEmpty() ? ofContainer : ofPod;
         return cause.isEmpty() ? "" : ": " + cause;
@@ -192,7 +194,7 @@ final class HelperPods {
     }
 
     static ResourceKey key(ObjectNode pod) {
-        JsonNode metadata = pod.path("metadata");
-        return new ResourceKey(Resources.PODS, Json.text(metadata, "namespace"), Json.text(metadata, "name"));
+        ObjectMetaView metadata = ObjectMetaView.of(pod);
+        return new ResourceKey(Resources.PODS, metadata.namespace(), metadata.name());
     }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.storage.binder;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
 import java.util.Map;
@@ -13,7 +11,8 @@ import java.util.Map;
  */
 record StorageNode(Map<String, String> labels, SizeLimit sizeLimit) {
     static StorageNode of(StoredObject object) {
-        JsonNode annotations = object.tree().path("metadata").path("annotations");
-        return new StorageNode(object.header().labels(), SizeLimit.of(Json.text(annotations, SizeLimit.KEY)));
+
+        return new StorageNode(
+                object.header().labels(), SizeLimit.of(object.metadata().annotation(SizeLimit.KEY)));
     }
 }

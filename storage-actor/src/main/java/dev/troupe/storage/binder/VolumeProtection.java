@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -122,11 +123,10 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     }
 
     private static Set<ResourceKey> claims(StoredObject pod) {
-        JsonNode tree = pod.view();
-        String phase = Json.text(tree.path("status"), "phase");
+        PodView view = pod.asPod();
         Set<ResourceKey> claims = new HashSet<>();
-        if (!phase.equals("Succeeded") && !phase.equals("Failed")) {
-            PodClaims.of(pod.key().name(), tree.path("spec"))
+        if (!view.status().isFinished()) {
+            PodClaims.of(pod.key().name(), view.spec())
                     .forEach(name -> claims.add(new ResourceKey(
                             Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name)));
         }
@@ -178,14 +178,13 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
                         .equals(RETAIN)
                 && !Json.text(source.path("volumeAttributes"), LocalVolumes.FIRST_POLICY)
                         .equals(RETAIN);
-        Instant deleted =
-                Timestamps.parse(volume.at("/metadata/deletionTimestamp").asText());
+        Instant deleted = ObjectMetaView.of(volume).deletionTimestamp();
         return isRetained && deleted != null ? Duration.between(now, deleted.plus(NODES_LOOK)) : Duration.ZERO;
     }
 
     private static CompletionStage<ReconcileResult> release(
             StoredObject object, String finalizer, ObjectWriter writer) {
-        List<String> finalizers = Json.texts(object.tree().path("metadata").path("finalizers"));
+        List<String> finalizers = object.metadata().finalizers();
         if (!finalizers.contains(finalizer)) {
             return ReconcileResult.nothing();
         }

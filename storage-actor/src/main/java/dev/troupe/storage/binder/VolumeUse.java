@@ -1,11 +1,12 @@
 package dev.troupe.storage.binder;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
@@ -123,8 +124,8 @@ final class VolumeUse {
     }
 
     private void podChanged(StoredObject pod, boolean deleted, Consumer<String> queue) {
-        JsonNode tree = pod.view();
-        List<ResourceKey> claims = PodClaims.of(pod.key().name(), tree.path("spec")).stream()
+        PodView view = pod.asPod();
+        List<ResourceKey> claims = PodClaims.of(pod.key().name(), view.spec()).stream()
                 .map(name -> new ResourceKey(
                         Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name))
                 .toList();
@@ -133,12 +134,12 @@ final class VolumeUse {
             usersOfClaims.remove(claim, pod.key());
             volumesOfClaims.get(claim).forEach(queue);
         }
-        String phase = tree.at("/status/phase").asText();
-        if (deleted || phase.equals("Succeeded") || phase.equals("Failed")) {
+        if (deleted || view.status().isFinished()) {
             return;
         }
-        String created = tree.at("/metadata/creationTimestamp").asText();
-        users.put(pod.key(), new User(pod, pod.header().nodeName(), claims, phase.equals("Running"), created));
+        String created = view.metadata().creationTimestampText();
+        boolean isRunning = view.status().phase().equals("Running");
+        users.put(pod.key(), new User(pod, pod.header().nodeName(), claims, isRunning, created));
         for (ResourceKey claim : claims) {
             usersOfClaims.add(claim, pod.key());
             volumesOfClaims.get(claim).forEach(queue);
@@ -204,13 +205,12 @@ final class VolumeUse {
     }
 
     private void nodeChanged(StoredObject object, boolean deleted, Consumer<String> queue) {
-        JsonNode tree = object.view();
-        boolean isReady = Conditions.isTrue(tree, "Ready");
-        boolean isTainted = tree.at("/spec/taints")
-                .valueStream()
-                .anyMatch(taint -> Json.text(taint, "key").equals(OUT_OF_SERVICE));
-        NodeState state =
-                new NodeState(isReady, isTainted && !isReady, Set.copyOf(Json.texts(tree.at("/status/volumesInUse"))));
+        NodeView node = object.asNode();
+        boolean isReady = node.status().isReady();
+        boolean isTainted =
+                node.spec().taints().stream().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE));
+        NodeState state = new NodeState(
+                isReady, isTainted && !isReady, Set.copyOf(node.status().volumesInUse()));
         String name = object.key().name();
         NodeState before = deleted ? nodes.remove(name) : nodes.put(name, state);
         Set<String> had = before == null ? Set.of() : before.inUse();

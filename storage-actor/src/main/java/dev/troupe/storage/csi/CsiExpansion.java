@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.storage.plan.ClaimResize;
@@ -125,7 +126,8 @@ final class CsiExpansion {
 
     /** Whether another node has finished an expansion that this one has not made. */
     private static boolean isBehind(VolumeRecord memory, JsonNode claim, String capacity) throws IOException {
-        if (!Files.exists(sizeFile(memory)) || claim.at("/metadata/annotations").has(NOT_REQUIRED)) {
+        if (!Files.exists(sizeFile(memory))
+                || ObjectMetaView.of(claim).annotations().containsKey(NOT_REQUIRED)) {
             return false;
         }
         long bytes = Quantity.parse(capacity).value();

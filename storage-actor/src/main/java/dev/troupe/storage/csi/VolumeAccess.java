@@ -2,6 +2,8 @@ package dev.troupe.storage.csi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.storage.plan.CsiVolumeSource;
 import dev.troupe.storage.plan.VolumeHolder;
@@ -81,7 +83,7 @@ final class VolumeAccess {
     private String notAttached(String name) {
         JsonNode found = objects.attachment(name);
         JsonNode attachment = found == null ? Json.object() : found;
-        if (attachment.path("metadata").hasNonNull("deletionTimestamp")) {
+        if (ObjectMetaView.of(attachment).isTerminating()) {
             return "the volume is being detached from this node";
         }
         if (attachment.at("/status/attached").asBoolean()) {
@@ -122,7 +124,7 @@ final class VolumeAccess {
         await(() -> {
             report();
             JsonNode own = objects.node(node);
-            return own != null && Json.texts(own.at("/status/volumesInUse")).contains(name)
+            return own != null && NodeView.of(own).status().volumesInUse().contains(name)
                     ? ""
                     : "the volume is not in status.volumesInUse of node " + node + " yet";
         });

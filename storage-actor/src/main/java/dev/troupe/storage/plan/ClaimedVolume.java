@@ -3,6 +3,7 @@ package dev.troupe.storage.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.volume.PodClaims;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,10 +50,9 @@ final class ClaimedVolume {
     }
 
     private VolumeSpec of(JsonNode claim, String claimName, boolean isReadOnly) {
-        JsonNode metadata = claim.path("metadata");
+        ObjectMetaView metadata = ObjectMetaView.of(claim);
         // A pod that uses a deleted claim already may go on: until its end, the claim keeps this finalizer.
-        if (metadata.has("deletionTimestamp")
-                && !Json.texts(metadata.path("finalizers")).contains(PodClaims.FINALIZER)) {
+        if (metadata.isTerminating() && !metadata.finalizers().contains(PodClaims.FINALIZER)) {
             throw refusal(claimName, "PVC is being deleted");
         }
         String volumeName = Json.text(claim.path("spec"), "volumeName");
@@ -64,7 +64,7 @@ final class ClaimedVolume {
             throw refusal(claimName, "persistentvolume \"" + volumeName + "\" not found");
         }
         String uid = Json.text(volume.at("/spec/claimRef"), "uid");
-        if (uid.isEmpty() || !uid.equals(Json.text(metadata, "uid"))) {
+        if (uid.isEmpty() || !uid.equals(metadata.uid())) {
             throw refusal(claimName, "persistentvolume \"" + volumeName + "\" is not bound to this claim");
         }
         checkUse(PersistentVolumeSource.isBlock(volume));

@@ -3,6 +3,7 @@ package dev.troupe.storage.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import io.fabric8.kubernetes.api.model.CSIVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ public final class CsiVolumeSource {
         List<String> modes = Json.texts(spec.path("accessModes"));
         return new VolumeSpec.Csi(
                 name,
-                Json.text(volume.path("metadata"), "name"),
+                ObjectMetaView.of(volume).name(),
                 Json.text(source, "driver"),
                 Json.text(source, "volumeHandle"),
                 false,

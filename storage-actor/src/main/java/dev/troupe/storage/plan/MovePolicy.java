@@ -1,6 +1,7 @@
 package dev.troupe.storage.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.Optional;
 
 /** When a CSI volume for one node may go to another. An annotation of its PersistentVolume or StorageClass selects it. */
@@ -16,8 +17,7 @@ public enum MovePolicy {
 
     /** Empty if the object has no such annotation. An unknown value selects the safe policy. */
     public static Optional<MovePolicy> of(JsonNode object) {
-        return Optional.ofNullable(
-                        object.at("/metadata/annotations").path(ANNOTATION).textValue())
+        return Optional.ofNullable(ObjectMetaView.of(object).annotations().get(ANNOTATION))
                 .map(value -> switch (value) {
                     case "pods-deleted" -> PODS_DELETED;
                     case "always" -> ALWAYS;

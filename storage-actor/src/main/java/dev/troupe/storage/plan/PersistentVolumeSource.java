@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.SizeLimit;
 import io.fabric8.kubernetes.api.model.NFSVolumeSource;
@@ -76,16 +77,13 @@ public final class PersistentVolumeSource {
             return isBlock
                     ? new VolumeSpec.HostPlace(name, path, "BlockDevice")
                     : new VolumeSpec.NodePath(
-                            name,
-                            Json.text(volume.path("metadata"), "name"),
-                            path,
-                            Json.text(spec.path("local"), "fsType"));
+                            name, ObjectMetaView.of(volume).name(), path, Json.text(spec.path("local"), "fsType"));
         }
         if (Json.text(spec.path("csi"), "driver").equals(LocalVolumes.DRIVER)) {
             Quantity size = Quantity.parseOrNull(spec.at("/capacity/storage").asText());
             return new VolumeSpec.LocalVolume(
                     name,
-                    Json.text(volume.path("metadata"), "name"),
+                    ObjectMetaView.of(volume).name(),
                     Json.text(spec, "persistentVolumeReclaimPolicy"),
                     SizeLimit.of(Json.text(spec.at("/csi/volumeAttributes"), SizeLimit.KEY)),
                     size == null ? 0 : size.value(),

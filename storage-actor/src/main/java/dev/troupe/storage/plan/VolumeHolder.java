@@ -2,6 +2,7 @@ package dev.troupe.storage.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.LocalVolumes;
 import java.util.Optional;
 
@@ -35,7 +36,6 @@ public final class VolumeHolder {
 
     /** The holder of a PersistentVolume; empty if the control plane is of a version that names none. */
     public static Optional<String> of(JsonNode volume) {
-        return Optional.ofNullable(
-                volume.at("/metadata/annotations").path(ANNOTATION).textValue());
+        return Optional.ofNullable(ObjectMetaView.of(volume).annotations().get(ANNOTATION));
     }
 }

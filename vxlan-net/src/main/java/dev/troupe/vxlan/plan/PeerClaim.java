@@ -1,9 +1,9 @@
 package dev.troupe.vxlan.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,24 +29,14 @@ public record PeerClaim(String node, String created, String subnet, String addre
     private static final int GROUP_BIT = 1;
 
     /** Reads a Node object; null if it has no subnet, address or VTEP yet. */
-    public static @Nullable PeerClaim of(JsonNode node) {
-        JsonNode metadata = node.path("metadata");
-        String mac = Json.text(metadata.path("annotations"), MAC_ANNOTATION);
-        String subnet = Json.text(node.path("spec"), "podCIDR");
-        String address = address(node);
+    public static @Nullable PeerClaim of(NodeView node) {
+        ObjectMetaView metadata = node.metadata();
+        String mac = metadata.annotation(MAC_ANNOTATION);
+        String subnet = node.spec().podCIDR();
+        String address = node.status().internalIP();
         return mac.isEmpty() || subnet.isEmpty() || address.isEmpty()
                 ? null
-                : new PeerClaim(
-                        Json.text(metadata, "name"), Json.text(metadata, "creationTimestamp"), subnet, address, mac);
-    }
-
-    private static String address(JsonNode node) {
-        for (JsonNode address : node.path("status").path("addresses")) {
-            if (Json.text(address, "type").equals("InternalIP")) {
-                return Json.text(address, "address");
-            }
-        }
-        return "";
+                : new PeerClaim(metadata.name(), metadata.creationTimestampText(), subnet, address, mac);
     }
 
     /** @throws IllegalArgumentException for malformed addresses */

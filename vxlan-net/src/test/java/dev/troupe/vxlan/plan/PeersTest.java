@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -34,8 +35,11 @@ class PeersTest {
     }
 
     private static Peers of(JsonNode... nodes) {
-        List<PeerClaim> claims =
-                Stream.of(nodes).map(PeerClaim::of).filter(Objects::nonNull).toList();
+        List<PeerClaim> claims = Stream.of(nodes)
+                .map(NodeView::of)
+                .map(PeerClaim::of)
+                .filter(Objects::nonNull)
+                .toList();
         return Peers.of(claims, OWN, "node-1", PODS);
     }
 
@@ -57,7 +61,7 @@ class PeersTest {
         JsonNode node = node("b", "2026-01-01T00:00:00Z", "10.17.2.0/24", "192.0.2.2", "02:00:00:00:00:02");
         ObjectNode renewed = node.deepCopy();
         renewed.withObject("/status").put("phase", "Running");
-        assertThat(PeerClaim.of(renewed)).isNotNull().isEqualTo(PeerClaim.of(node));
+        assertThat(PeerClaim.of(NodeView.of(renewed))).isNotNull().isEqualTo(PeerClaim.of(NodeView.of(node)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
@@ -138,7 +139,7 @@ final class DeploymentReconciler implements ObjectReconciler {
         int collisions = deployment.status().path("collisionCount").asInt();
         String hash = Templates.hash(deployment.template(), collisions);
         ObjectNode set = ReplicaSetFactory.replicaSet(deployment, step, hash);
-        String name = Json.text(set.path("metadata"), "name");
+        String name = ObjectMetaView.of(set).name();
         ResourceKey key = new ResourceKey(
                 Resources.REPLICA_SETS, deployment.object().key().namespace(), name);
         return writer.create(key, set)

@@ -2,9 +2,10 @@ package dev.troupe.workload.disruption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,19 +52,19 @@ record BudgetStatus(ObjectNode status, @Nullable Instant recheck, boolean unmana
             if (pod.header().terminating()) {
                 continue;
             }
-            JsonNode tree = pod.tree();
+            PodView view = pod.asPod();
             String name = pod.key().name();
-            Instant until = disruptedUntil(budget.at("/status/disruptedPods").path(name), tree);
+            Instant until = disruptedUntil(budget.at("/status/disruptedPods").path(name), view);
             if (until != null && until.isAfter(now)) {
                 disrupted.set(name, budget.at("/status/disruptedPods").path(name));
                 recheck = recheck == null || until.isBefore(recheck) ? until : recheck;
-            } else if (Conditions.isTrue(tree, "Ready")) {
+            } else if (view.status().isReady()) {
                 healthy++;
             }
         }
         int allowed = wanted.expected() <= 0 ? 0 : Math.max(0, healthy - wanted.healthy());
         ObjectNode status = budget.path("status") instanceof ObjectNode old ? old.deepCopy() : Json.object();
-        status.put("observedGeneration", budget.at("/metadata/generation").asInt());
+        status.put("observedGeneration", (int) ObjectMetaView.of(budget).generation());
         status.put("disruptionsAllowed", allowed);
         status.put("currentHealthy", healthy);
         status.put("desiredHealthy", wanted.healthy());
@@ -88,13 +89,11 @@ record BudgetStatus(ObjectNode status, @Nullable Instant recheck, boolean unmana
         return status;
     }
 
-    private static @Nullable Instant disruptedUntil(JsonNode time, JsonNode pod) {
+    private static @Nullable Instant disruptedUntil(JsonNode time, PodView pod) {
         Instant disrupted = Timestamps.parse(time.asText(""));
-        Instant created = Timestamps.parse(pod.at("/metadata/creationTimestamp").asText(""));
+        Instant created = pod.metadata().creationTimestamp();
         // A pod that was created later only has the name of the evicted one.
-        return disrupted == null || (created != null && created.isAfter(disrupted))
-                ? null
-                : disrupted.plus(DELETION_TIMEOUT);
+        return disrupted == null || created.isAfter(disrupted) ? null : disrupted.plus(DELETION_TIMEOUT);
     }
 
     private static Wanted wanted(JsonNode spec, List<StoredObject> pods, Scale scale) {

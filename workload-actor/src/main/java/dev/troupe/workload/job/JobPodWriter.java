@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
@@ -105,7 +106,7 @@ final class JobPodWriter {
     }
 
     private CompletionStage<Done> create(JobFacts job, ObjectNode pod) {
-        String name = Json.text(pod.path("metadata"), "name");
+        String name = ObjectMetaView.of(pod).name();
         ResourceKey key = new ResourceKey(Resources.PODS, job.key().namespace(), name);
         return writer.create(key, pod).handle((written, refused) -> {
             if (refused == null) {
@@ -138,8 +139,7 @@ final class JobPodWriter {
 
     CompletionStage<ReconcileResult> release(JobFacts job, JobPod pod) {
         ObjectNode patch = Owners.release(job.uid(), pod.uid());
-        Json.child(patch, "metadata")
-                .setAll((ObjectNode) TrackingFinalizer.removal(pod.uid(), null).get("metadata"));
+        Json.child(patch, "metadata").setAll(Json.child(TrackingFinalizer.removal(pod.uid(), null), "metadata"));
         return writer.strategic(pod.key(), patch).handle(JobPodWriter::unlessGone);
     }
 

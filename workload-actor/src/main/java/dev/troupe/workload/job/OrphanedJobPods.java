@@ -1,6 +1,5 @@
 package dev.troupe.workload.job;
 
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.ObjectWriter;
@@ -109,7 +108,7 @@ public final class OrphanedJobPods implements Reconciler<ResourceKey> {
     }
 
     private static boolean isTracked(StoredObject pod) {
-        return Json.texts(pod.view().path("metadata").path("finalizers")).contains(JobPod.FINALIZER);
+        return pod.metadata().finalizers().contains(JobPod.FINALIZER);
     }
 
     /** Whether no controller will count the pod. */

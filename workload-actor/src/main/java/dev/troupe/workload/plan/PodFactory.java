@@ -3,6 +3,7 @@ package dev.troupe.workload.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.random.RandomGenerator;
 
 /** Creates pods from a template. */
@@ -38,11 +39,15 @@ public final class PodFactory {
                 .put("name", name)
                 .put("generateName", generateName)
                 .put("namespace", namespace);
-        for (String field : new String[] {"labels", "annotations", "finalizers"}) {
-            JsonNode value = template.path("metadata").get(field);
-            if (value != null && !value.isNull() && !value.isEmpty()) {
-                metadata.set(field, value.deepCopy());
-            }
+        ObjectMetaView given = ObjectMetaView.of(template);
+        if (!given.labels().isEmpty()) {
+            metadata.set("labels", given.copyLabels());
+        }
+        if (!given.annotations().isEmpty()) {
+            metadata.set("annotations", given.copyAnnotations());
+        }
+        if (!given.finalizers().isEmpty()) {
+            given.finalizers().forEach(metadata.putArray("finalizers")::add);
         }
         metadata.putArray("ownerReferences").add(owner);
         JsonNode spec = template.path("spec");

@@ -1,11 +1,12 @@
 package dev.troupe.workload.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
+import com.fasterxml.jackson.core.io.NumberInput;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodStatusView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
@@ -17,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a pod that workload controllers need, parsed once for each change.
+ * What workload controllers keep of a pod. It is read from the {@link PodView} once for each change.
  *
  * @param controllerUid the uid of the owner that controls the pod, empty for an orphan
  * @param nodeName empty while the pod is not bound
@@ -47,41 +48,37 @@ public record PodSummary(
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
     public static PodSummary of(StoredObject pod) {
-        return of(pod, pod.tree());
-    }
-
-    /** As {@link #of(StoredObject)}, for callers that have parsed the pod already. */
-    public static PodSummary of(StoredObject pod, ObjectNode tree) {
-        JsonNode status = tree.path("status");
-        boolean ready = Conditions.isTrue(tree, "Ready");
-        Instant readySince =
-                ready ? Timestamps.parse(Json.text(Conditions.find(tree, "Ready"), "lastTransitionTime")) : null;
+        PodView view = pod.asPod();
+        PodStatusView status = view.status();
+        ConditionView readiness = status.condition("Ready");
+        boolean ready = readiness.isTrue();
+        Instant readySince = ready ? readiness.lastTransitionTime() : null;
         int restarts = 0;
-        for (JsonNode container : status.path("containerStatuses")) {
-            restarts = Math.max(restarts, container.path("restartCount").asInt());
+        for (ContainerStatusView container : status.containerStatuses()) {
+            restarts = Math.max(restarts, container.restartCount());
         }
-        JsonNode loss = Conditions.find(tree, NodeLost.CONDITION);
-        boolean lost = Json.text(loss, "status").equals("True");
+        ConditionView loss = status.condition(NodeLost.CONDITION);
+        boolean lost = loss.isTrue();
         // Agents of older versions do not know the condition, and only report the pod as ready again.
-        Instant returnedAt = lost ? readySince : Timestamps.parse(Json.text(loss, "lastTransitionTime"));
+        Instant returnedAt = lost ? readySince : loss.lastTransitionTime();
         ObjectHeader header = pod.header();
-        Instant createdAt = Timestamps.parse(Json.text(tree.path("metadata"), "creationTimestamp"));
+        ObjectMetaView metadata = view.metadata();
         return new PodSummary(
                 pod.key(),
                 header.uid(),
                 header.labels(),
                 Owners.controllerUid(header),
                 header.nodeName(),
-                Json.text(status, "phase"),
+                status.phase(),
                 header.terminating(),
                 ready,
                 readySince,
                 restarts,
-                tree.path("metadata").path("annotations").path(DELETION_COST).asInt(0),
-                ExclusivePods.is(tree),
+                NumberInput.parseAsInt(metadata.annotation(DELETION_COST), 0),
+                ExclusivePods.is(metadata.annotations()),
                 lost && !ready,
                 returnedAt,
-                createdAt == null ? Instant.EPOCH : createdAt);
+                metadata.creationTimestamp());
     }
 
     /** Whether the pod counts as a replica: it is neither finished nor being deleted. */

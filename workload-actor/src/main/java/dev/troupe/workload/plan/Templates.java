@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.schema.NormalForm;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
+import dev.troupe.api.view.ObjectMetaView;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -57,8 +58,8 @@ public final class Templates {
         ObjectNode copy = template.deepCopy();
         // Templates stored before normalization existed may contain empty values.
         NormalForm.apply(copy, SCHEMA);
-        if (copy.path("metadata").get("labels") instanceof ObjectNode labels) {
-            labels.remove(HASH_LABEL);
+        if (ObjectMetaView.of(copy).labels().containsKey(HASH_LABEL)) {
+            Json.child(Json.child(copy, "metadata"), "labels").remove(HASH_LABEL);
         }
         return sorted(copy);
     }

@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
@@ -86,7 +87,7 @@ public final class RevisionHistory {
         ResourceKey key = new ResourceKey(
                 Resources.CONTROLLER_REVISIONS,
                 owner.object().key().namespace(),
-                Json.text(revision.path("metadata"), "name"));
+                ObjectMetaView.of(revision).name());
         return writer.create(key, revision)
                 .handle((written, refused) -> {
                     if (refused == null) {

@@ -1,6 +1,5 @@
 package dev.troupe.workload.statefulset;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -35,11 +34,11 @@ final class AnnotationMigration {
 
     void changed(Change change) {
         StoredObject pod = change.object();
-        JsonNode annotations = pod.view().at("/metadata/annotations");
+        Map<String, String> annotations = pod.metadata().annotations();
         if (change.type() != Change.Type.DELETED
                 && !stopAfter.equals(StopAfter.AT_ONCE)
-                && annotations.has(ExclusivePods.ANNOTATION)
-                && !annotations.has(StopAfter.ANNOTATION)) {
+                && annotations.containsKey(ExclusivePods.ANNOTATION)
+                && !annotations.containsKey(StopAfter.ANNOTATION)) {
             candidates.put(pod.key(), pod);
         } else {
             candidates.remove(pod.key());

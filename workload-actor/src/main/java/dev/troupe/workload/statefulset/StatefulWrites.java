@@ -2,10 +2,10 @@ package dev.troupe.workload.statefulset;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
@@ -90,7 +90,7 @@ final class StatefulWrites {
     }
 
     private CompletionStage<ReconcileResult> createClaim(ObjectNode claim, int ordinal) {
-        String name = Json.text(claim.path("metadata"), "name");
+        String name = ObjectMetaView.of(claim).name();
         ResourceKey key = new ResourceKey(
                 Resources.PERSISTENT_VOLUME_CLAIMS, set.object().key().namespace(), name);
         String subject = "Claim " + name + ' ' + podOf(set.podName(ordinal));

@@ -1,14 +1,17 @@
 package dev.troupe.cluster.nodelifecycle.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.select.Taint;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.node.ShutdownNotice;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -31,20 +34,21 @@ public final class NodeHealthPlan {
     private NodeHealthPlan() {}
 
     /** The merge patch for the status of an unreachable node; null if the status is correct. */
-    public static @Nullable ObjectNode statusPatch(JsonNode node, NodeReachability presence, Instant now) {
+    public static @Nullable ObjectNode statusPatch(NodeView node, NodeReachability presence, Instant now) {
         if (presence == NodeReachability.HERE || presence == NodeReachability.UNKNOWN) {
             return null; // the node's own agent reports its status
         }
-        JsonNode present = node.path("status").path("conditions");
-        ArrayNode conditions = Conditions.copy(present);
-        for (JsonNode condition : present) {
-            if (!Json.text(condition, "status").equals("Unknown")) {
-                Conditions.set(conditions, Json.text(condition, "type"), "Unknown", now)
+        ArrayNode conditions = node.status().copyConditions();
+        boolean changed = false;
+        for (ConditionView condition : node.status().conditions()) {
+            if (!condition.status().equals("Unknown")) {
+                changed = true;
+                Conditions.set(conditions, condition.type(), "Unknown", now)
                         .put("reason", "NodeStatusUnknown")
                         .put("message", "Kubelet stopped posting node status.");
             }
         }
-        if (conditions.equals(present) || conditions.isEmpty()) {
+        if (!changed) {
             return null;
         }
         ObjectNode patch = Json.object();
@@ -57,18 +61,20 @@ public final class NodeHealthPlan {
      * It contains the object's revision, since it replaces the whole list.
      */
     public static @Nullable ObjectNode taintPatch(
-            JsonNode node, String revision, NodeReachability presence, Instant now) {
+            NodeView node, String revision, NodeReachability presence, Instant now) {
         if (presence == NodeReachability.UNKNOWN) {
             return null;
         }
         Map<String, String> desired = desired(node, presence);
         ArrayNode taints = Json.array();
         boolean changed = false;
-        for (JsonNode taint : node.path("spec").path("taints")) {
-            String key = Json.text(taint, "key");
-            String name = key + ':' + Json.text(taint, "effect");
+        List<Taint> present = node.spec().taints();
+        ArrayNode copies = node.spec().copyTaints();
+        for (int i = 0; i < present.size(); i++) {
+            String key = present.get(i).key();
+            String name = key + ':' + present.get(i).effect();
             if (!isHealth(key) || desired.remove(name) != null) {
-                taints.add(taint);
+                taints.add(copies.get(i));
             } else {
                 changed = true;
             }
@@ -98,7 +104,7 @@ public final class NodeHealthPlan {
     }
 
     /** Taints as {@code key:effect}, sorted. */
-    private static Map<String, String> desired(JsonNode node, NodeReachability presence) {
+    private static Map<String, String> desired(NodeView node, NodeReachability presence) {
         Map<String, String> desired = new LinkedHashMap<>();
         switch (presence) {
             case LOST -> {
@@ -107,7 +113,7 @@ public final class NodeHealthPlan {
             }
             case AWAY, UNKNOWN -> desired.put(UNREACHABLE + ":NoSchedule", "");
             case HERE -> {
-                if (Conditions.status(node, "Ready").equals("False")) {
+                if (node.status().condition("Ready").isFalse()) {
                     desired.put(NOT_READY + ":NoSchedule", "");
                     // An agent that shuts down ends its pods itself, and some of them are to run again after the boot.
                     if (!ShutdownNotice.isOn(node)) {
@@ -115,7 +121,7 @@ public final class NodeHealthPlan {
                     }
                 }
                 PRESSURE.forEach((type, taint) -> {
-                    if (Conditions.isTrue(node, type)) {
+                    if (node.status().condition(type).isTrue()) {
                         desired.put(taint + ":NoSchedule", "");
                     }
                 });

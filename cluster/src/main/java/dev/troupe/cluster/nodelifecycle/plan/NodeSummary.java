@@ -1,10 +1,8 @@
 package dev.troupe.cluster.nodelifecycle.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
 import dev.troupe.api.select.Taint;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
 import java.util.List;
@@ -27,20 +25,18 @@ public record NodeSummary(
         @Nullable Instant unknownSince) {
 
     public static NodeSummary of(StoredObject node) {
-        JsonNode tree = node.view();
+        NodeView view = node.asNode();
         Map<String, String> labels = node.header().labels();
-        JsonNode ready = Conditions.find(tree, "Ready");
+        ConditionView ready = view.status().condition("Ready");
         return new NodeSummary(
                 node.key().name(),
-                tree.at("/status/nodeInfo/kubeletVersion").asText().contains("troupe"),
+                view.status().kubeletVersion().contains("troupe"),
                 !labels.containsKey("node-role.kubernetes.io/control-plane"),
                 labels.getOrDefault("topology.kubernetes.io/region", "")
                         + '/'
                         + labels.getOrDefault("topology.kubernetes.io/zone", ""),
-                Taint.of(tree.at("/spec/taints")),
-                Json.text(ready, "status").equals("Unknown")
-                        ? Timestamps.parse(Json.text(ready, "lastTransitionTime"))
-                        : null);
+                view.spec().taints(),
+                ready.status().equals("Unknown") ? ready.lastTransitionTime() : null);
     }
 
     /** The taint by which an administrator states that the machine is off; null without it. */

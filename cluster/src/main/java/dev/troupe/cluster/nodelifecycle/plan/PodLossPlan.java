@@ -1,12 +1,12 @@
 package dev.troupe.cluster.nodelifecycle.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.PodStatusView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
@@ -34,11 +34,11 @@ public final class PodLossPlan {
 
     /** Whether a replacement may start while this pod may still run, and could start on another node. */
     public static boolean isReplaceable(StoredObject pod, ChangeFeed feed) {
-        List<Toleration> tolerations = Toleration.of(pod.view().at("/spec/tolerations"));
+        List<Toleration> tolerations = pod.asPod().spec().tolerations();
         return pod.header().owners().stream()
                         .anyMatch(owner -> owner.controller() && REPLICATING.contains(owner.kind()))
                 && !pod.header().terminating()
-                && !ExclusivePods.is(pod.view())
+                && !ExclusivePods.is(pod)
                 && tolerating(tolerations, "NoSchedule").findAny().isEmpty()
                 && tolerating(tolerations, "NoExecute")
                         .allMatch(each -> each.seconds() != null && each.seconds() <= USUAL_TOLERATION_SECONDS)
@@ -55,13 +55,14 @@ public final class PodLossPlan {
      * replacements go then, so the pod must stay in its Services.
      */
     public static boolean isJustReported(StoredObject pod, Instant lostSince, Instant now) {
-        return isJust(Conditions.find(pod.view(), "Ready"), "True", lostSince, now)
-                || isJust(Conditions.find(pod.view(), NodeLost.CONDITION), "False", lostSince, now);
+        PodStatusView status = pod.asPod().status();
+        return isJust(status.condition("Ready"), "True", lostSince, now)
+                || isJust(status.condition(NodeLost.CONDITION), "False", lostSince, now);
     }
 
-    private static boolean isJust(JsonNode condition, String status, Instant lostSince, Instant now) {
-        Instant at = Timestamps.parse(Json.text(condition, "lastTransitionTime"));
-        return Json.text(condition, "status").equals(status)
+    private static boolean isJust(ConditionView condition, String status, Instant lostSince, Instant now) {
+        Instant at = condition.lastTransitionTime();
+        return condition.status().equals(status)
                 && at != null
                 && !at.isBefore(lostSince)
                 && Duration.between(at, now).abs().compareTo(REPORT_STANDS) < 0;
@@ -76,10 +77,11 @@ public final class PodLossPlan {
         ObjectNode patch = Json.object();
         patch.putObject("metadata").put("resourceVersion", Long.toString(pod.revision()));
         ObjectNode status = patch.putObject("status");
-        if (Conditions.isTrue(pod.view(), "Ready")) {
+        PodStatusView present = pod.asPod().status();
+        if (present.isReady()) {
             explain(Conditions.set(status, "Ready", false, now));
         }
-        if (replace && !Conditions.isTrue(pod.view(), NodeLost.CONDITION)) {
+        if (replace && !present.condition(NodeLost.CONDITION).isTrue()) {
             explain(Conditions.set(status, NodeLost.CONDITION, true, now));
         }
         return status.isEmpty() || PodPhases.finished(pod) ? null : patch;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +15,11 @@ import org.junit.jupiter.api.Test;
 class NodeHealthPlanTest {
     private static final Instant NOW = Instant.parse("2026-11-25T12:00:00Z");
 
-    private static ObjectNode node(String ready, String taints) {
+    private static NodeView node(String ready, String taints) {
+        return NodeView.of(tree(ready, taints));
+    }
+
+    private static ObjectNode tree(String ready, String taints) {
         return (ObjectNode) Json.read("{\"spec\":{\"taints\":" + taints + "},\"status\":{\"conditions\":["
                 + "{\"type\":\"MemoryPressure\",\"status\":\"False\",\"reason\":\"KubeletHasSufficientMemory\"},"
                 + "{\"type\":\"Ready\",\"status\":\"" + ready + "\",\"reason\":\"KubeletReady\"}]}}");
@@ -29,9 +34,10 @@ class NodeHealthPlanTest {
 
     @Test
     void aNodeThatShutsDownGetsNoPodsAndLosesNone() {
-        ObjectNode node = node("False", "[]");
+        ObjectNode node = tree("False", "[]");
         ((ObjectNode) node.at("/status/conditions/1")).put("message", "node is shutting down");
-        assertThat(taints(Objects.requireNonNull(NodeHealthPlan.taintPatch(node, "7", NodeReachability.HERE, NOW))))
+        assertThat(taints(Objects.requireNonNull(
+                        NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))))
                 .containsExactly("node.kubernetes.io/not-ready:NoSchedule");
     }
 
@@ -44,9 +50,9 @@ class NodeHealthPlanTest {
             assertThat(condition.path("reason").asText()).isEqualTo("NodeStatusUnknown");
             assertThat(condition.path("lastTransitionTime").asText()).isEqualTo("2026-11-25T12:00:00Z");
         }
-        ObjectNode told = node("True", "[]");
+        ObjectNode told = tree("True", "[]");
         told.set("status", patch.path("status"));
-        assertThat(NodeHealthPlan.statusPatch(told, NodeReachability.LOST, NOW))
+        assertThat(NodeHealthPlan.statusPatch(NodeView.of(told), NodeReachability.LOST, NOW))
                 .as("twice")
                 .isNull();
     }
@@ -73,7 +79,7 @@ class NodeHealthPlanTest {
     @Test
     void whatOthersTaintedStaysAndTheTimeOfATaintToo() {
         String before = "[{\"key\":\"mine\",\"effect\":\"NoSchedule\"},"
-                + "{\"key\":\"node.kubernetes.io/unreachable\",\"effect\":\"NoSchedule\",\"timeAdded\":\"x\"}]";
+                + "{\"key\":\"node.kubernetes.io/unreachable\",\"effect\":\"NoSchedule\",\"timeAdded\":\"2026-01-01T00:00:00Z\"}]";
         ObjectNode lost = Objects.requireNonNull(
                 NodeHealthPlan.taintPatch(node("Unknown", before), "7", NodeReachability.LOST, NOW));
         assertThat(taints(lost))
@@ -81,7 +87,7 @@ class NodeHealthPlanTest {
                         "mine:NoSchedule",
                         "node.kubernetes.io/unreachable:NoSchedule",
                         "node.kubernetes.io/unreachable:NoExecute");
-        assertThat(lost.at("/spec/taints/1/timeAdded").asText()).isEqualTo("x");
+        assertThat(lost.at("/spec/taints/1/timeAdded").asText()).isEqualTo("2026-01-01T00:00:00Z");
         ObjectNode back = Objects.requireNonNull(
                 NodeHealthPlan.taintPatch(node("True", before), "8", NodeReachability.HERE, NOW));
         assertThat(taints(back)).containsExactly("mine:NoSchedule");

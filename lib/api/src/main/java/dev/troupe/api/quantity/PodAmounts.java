@@ -33,13 +33,23 @@ public final class PodAmounts {
             boolean sidecar = container.path("restartPolicy").asText().equals("Always");
             inits.add(new ContainerSum.Init<>(sidecar, amounts(container, side)));
         }
+        return sum(containers, inits);
+    }
+
+    /** Adds up the amounts of containers and init containers. */
+    public static Map<String, Quantity> sum(
+            List<Map<String, Quantity>> containers, List<ContainerSum.Init<Map<String, Quantity>>> inits) {
         return SUM.of(containers, inits);
     }
 
     private static Map<String, Quantity> amounts(JsonNode container, String side) {
+        return parse(container.path("resources").path(side));
+    }
+
+    /** A new sorted map of the valid quantities in a list of resources. */
+    public static Map<String, Quantity> parse(JsonNode list) {
         Map<String, Quantity> amounts = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> entry :
-                container.path("resources").path(side).properties()) {
+        for (Map.Entry<String, JsonNode> entry : list.properties()) {
             Quantity amount = Quantity.parseOrNull(entry.getValue().asText());
             if (amount != null) {
                 amounts.put(entry.getKey(), amount);

@@ -1,16 +1,17 @@
 package dev.troupe.api.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
-import dev.troupe.api.Timestamps;
+import dev.troupe.api.quantity.ContainerSum;
 import dev.troupe.api.quantity.PodAmounts;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
+import dev.troupe.api.view.ResourceRequirementsView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,20 +19,28 @@ import org.jspecify.annotations.Nullable;
  * than their grace period because their node is lost.
  */
 public final class PodUsage {
-    private static final String REQUESTS = "requests";
-    private static final String LIMITS = "limits";
+
     private static final String HUGE_PAGES = "hugepages-";
     private static final List<String> COMPUTE = List.of("cpu", "memory", "ephemeral-storage");
 
     private PodUsage() {}
 
-    static void add(JsonNode pod, Map<String, Quantity> used, Instant now) {
+    private enum Side {
+        REQUESTS,
+        LIMITS;
+
+        Map<String, Quantity> of(ResourceRequirementsView resources) {
+            return (this == REQUESTS ? resources.requests() : resources.limits()).toMap();
+        }
+    }
+
+    static void add(PodView pod, Map<String, Quantity> used, Instant now) {
         Instant end = freeAt(pod);
-        if (isOver(pod) || (end != null && now.isAfter(end))) {
+        if (pod.status().isFinished() || (end != null && now.isAfter(end))) {
             return;
         }
         used.put(Resources.PODS, Quantity.of(1));
-        amounts(pod, REQUESTS).forEach((resource, amount) -> {
+        amounts(pod, Side.REQUESTS).forEach((resource, amount) -> {
             if (COMPUTE.contains(resource) || resource.startsWith(HUGE_PAGES)) {
                 used.put(resource, amount);
                 used.put("requests." + resource, amount);
@@ -39,89 +48,53 @@ public final class PodUsage {
                 used.put("requests." + resource, amount);
             }
         });
-        amounts(pod, LIMITS).forEach((resource, amount) -> {
+        amounts(pod, Side.LIMITS).forEach((resource, amount) -> {
             if (COMPUTE.contains(resource)) {
                 used.put("limits." + resource, amount);
             }
         });
     }
 
-    private static boolean isOver(JsonNode pod) {
-        String phase = Json.text(pod.path("status"), "phase");
-        return phase.equals("Succeeded") || phase.equals("Failed");
-    }
-
     /** When a terminating pod stops counting, even if it still exists; null if it is not terminating. */
-    public static @Nullable Instant freeAt(JsonNode pod) {
-        JsonNode metadata = pod.path("metadata");
-        Instant deleted = Timestamps.parse(Json.text(metadata, "deletionTimestamp"));
-        return deleted == null
-                ? null
-                : deleted.plusSeconds(
-                        metadata.path("deletionGracePeriodSeconds").asLong());
+    public static @Nullable Instant freeAt(PodView pod) {
+        Instant deleted = pod.metadata().deletionTimestamp();
+        return deleted == null ? null : deleted.plusSeconds(pod.metadata().deletionGracePeriodSeconds());
     }
 
     /** The sum of the containers or the pod's own amounts, and the overhead. */
-    private static Map<String, Quantity> amounts(JsonNode pod, String side) {
-        JsonNode spec = pod.path("spec");
-        Map<String, Quantity> sums = PodAmounts.sum(actual(spec, pod.path("status"), side), side);
-        sums.putAll(parse(spec.path("resources").path(side)));
-        parse(spec.path("overhead")).forEach((resource, amount) -> {
-            if (side.equals(REQUESTS) || sums.containsKey(resource)) {
+    private static Map<String, Quantity> amounts(PodView pod, Side side) {
+        PodSpecView spec = pod.spec();
+        Map<String, Quantity> sums = PodAmounts.sum(
+                spec.containers().stream()
+                        .map(container -> actual(container, pod, side))
+                        .toList(),
+                spec.initContainers().stream()
+                        .map(init -> new ContainerSum.Init<>(init.isSidecar(), actual(init, pod, side)))
+                        .toList());
+        sums.putAll(side.of(spec.resources()));
+        spec.overhead().toMap().forEach((resource, amount) -> {
+            if (side == Side.REQUESTS || sums.containsKey(resource)) {
                 sums.merge(resource, amount, Quantity::add);
             }
         });
         return sums;
     }
 
-    /** The spec, with the larger one of desired and present amounts for containers that are being resized. */
-    private static JsonNode actual(JsonNode spec, JsonNode status, String side) {
-        if (!(spec instanceof ObjectNode own)) {
-            return spec;
+    /** What a container asks for; while it is being resized, the larger one of the desired and the present amount. */
+    private static Map<String, Quantity> actual(ContainerView container, PodView pod, Side side) {
+        ContainerStatusView status = pod.status().containerStatus(container.name());
+        Map<String, Quantity> present = side.of(status.resources());
+        if (side == Side.REQUESTS) {
+            status.allocatedResources()
+                    .toMap()
+                    .forEach((resource, amount) -> present.merge(resource, amount, PodUsage::larger));
         }
-        ObjectNode copy = null;
-        for (String kind : List.of("container", "initContainer")) {
-            for (JsonNode present : status.path(kind + "Statuses")) {
-                Map<String, Quantity> amounts = parse(present.path("resources").path(side));
-                if (side.equals(REQUESTS)) {
-                    parse(present.path("allocatedResources"))
-                            .forEach((resource, amount) -> amounts.merge(resource, amount, PodUsage::larger));
-                }
-                if (!amounts.isEmpty()) {
-                    copy = copy == null ? own.deepCopy() : copy;
-                    raise(copy.path(kind + "s"), Json.text(present, "name"), side, amounts);
-                }
-            }
-        }
-        return copy == null ? spec : copy;
-    }
-
-    private static void raise(JsonNode containers, String name, String side, Map<String, Quantity> amounts) {
-        for (JsonNode container : containers) {
-            if (Json.text(container, "name").equals(name)
-                    && container.path("resources").path(side) instanceof ObjectNode desired) {
-                parse(desired).forEach((resource, amount) -> {
-                    Quantity present = amounts.get(resource);
-                    if (present != null && present.compareTo(amount) > 0) {
-                        desired.put(resource, present.toString());
-                    }
-                });
-            }
-        }
+        Map<String, Quantity> amounts = side.of(container.resources());
+        amounts.replaceAll((resource, desired) -> larger(desired, present.getOrDefault(resource, desired)));
+        return amounts;
     }
 
     private static Quantity larger(Quantity one, Quantity other) {
         return one.compareTo(other) >= 0 ? one : other;
-    }
-
-    static Map<String, Quantity> parse(JsonNode list) {
-        Map<String, Quantity> amounts = new TreeMap<>();
-        list.properties().forEach(entry -> {
-            Quantity amount = Quantity.parseOrNull(entry.getValue().asText());
-            if (amount != null) {
-                amounts.put(entry.getKey(), amount);
-            }
-        });
-        return amounts;
     }
 }

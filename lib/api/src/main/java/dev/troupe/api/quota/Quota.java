@@ -3,9 +3,14 @@ package dev.troupe.api.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.api.quantity.PodAmounts;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
+import dev.troupe.api.view.ResourceListView;
+import dev.troupe.api.view.ResourceRequirementsView;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,7 +29,7 @@ public record Quota(String name, Map<String, Quantity> hard, JsonNode spec) {
 
     public static Quota of(JsonNode object) {
         JsonNode spec = object.path("spec");
-        return new Quota(Json.text(object.path("metadata"), "name"), PodUsage.parse(spec.path("hard")), spec);
+        return new Quota(ObjectMetaView.of(object).name(), PodAmounts.parse(spec.path("hard")), spec);
     }
 
     /** Whether the quota limits anything that objects of this resource use. */
@@ -84,17 +89,15 @@ public record Quota(String name, Map<String, Quantity> hard, JsonNode spec) {
     public String missing(String resource, JsonNode pod) {
         if (!resource.equals(Resources.PODS)
                 || !concerns(resource)
-                || !pod.path("spec").path("resources").isEmpty()
+                || !PodView.of(pod).spec().resources().isEmpty()
                 || !Scopes.match(spec, resource, pod)) {
             return "";
         }
         Map<String, Set<String>> missing = new TreeMap<>();
-        for (String list : List.of("containers", "initContainers")) {
-            for (JsonNode container : pod.path("spec").path(list)) {
-                for (String name : hard.keySet()) {
-                    if (REQUIRED.contains(name) && !specifies(container.path("resources"), name)) {
-                        missing.computeIfAbsent(name, none -> new TreeSet<>()).add(Json.text(container, "name"));
-                    }
+        for (ContainerView container : PodView.of(pod).spec().allContainers()) {
+            for (String name : hard.keySet()) {
+                if (REQUIRED.contains(name) && !specifies(container.resources(), name)) {
+                    missing.computeIfAbsent(name, none -> new TreeSet<>()).add(container.name());
                 }
             }
         }
@@ -105,10 +108,10 @@ public record Quota(String name, Map<String, Quantity> hard, JsonNode spec) {
                         .toList());
     }
 
-    private static boolean specifies(JsonNode resources, String name) {
+    private static boolean specifies(ResourceRequirementsView resources, String name) {
         int dot = name.indexOf('.');
-        String side = name.startsWith("limits.") ? "limits" : "requests";
-        return resources.path(side).has(name.substring(dot + 1));
+        ResourceListView side = name.startsWith("limits.") ? resources.limits() : resources.requests();
+        return side.has(name.substring(dot + 1));
     }
 
     /** Amounts as in Kubernetes' messages: {@code pods=1,requests.cpu=500m}. */

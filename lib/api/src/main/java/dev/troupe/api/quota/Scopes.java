@@ -3,6 +3,11 @@ package dev.troupe.api.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.AffinityView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
+import dev.troupe.api.view.ResourceListView;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,20 +40,20 @@ final class Scopes {
 
     private static boolean matches(
             String scope, String operator, List<String> values, String resource, JsonNode object) {
-        JsonNode spec = object.path("spec");
         if (resource.equals(Resources.PERSISTENT_VOLUME_CLAIMS)) {
             return scope.equals("VolumeAttributesClass") && selects(operator, values, attributeClasses(object));
         }
         if (!resource.equals(Resources.PODS)) {
             return false;
         }
+        PodSpecView spec = PodView.of(object).spec();
         return switch (scope) {
             case "Terminating" -> hasDeadline(spec);
             case "NotTerminating" -> !hasDeadline(spec);
             case "BestEffort" -> isBestEffort(spec);
             case "NotBestEffort" -> !isBestEffort(spec);
-            case "PriorityClass" -> selects(operator, values, names(Json.text(spec, "priorityClassName")));
-            case "CrossNamespacePodAffinity" -> looksElsewhere(spec.path("affinity"));
+            case "PriorityClass" -> selects(operator, values, names(spec.priorityClassName()));
+            case "CrossNamespacePodAffinity" -> looksElsewhere(spec.affinity());
             default -> false;
         };
     }
@@ -74,33 +79,26 @@ final class Scopes {
                 Json.text(claim.path("status").path("modifyVolumeStatus"), "targetVolumeAttributesClassName"));
     }
 
-    static boolean hasDeadline(JsonNode spec) {
-        return spec.path("activeDeadlineSeconds").asLong(-1) >= 0;
+    private static boolean hasDeadline(PodSpecView spec) {
+        Long seconds = spec.activeDeadlineSeconds();
+        return seconds != null && seconds >= 0;
     }
 
     /** Whether no container, nor the pod itself, has requests or limits of CPU or memory. */
-    private static boolean isBestEffort(JsonNode spec) {
-        return Stream.of(
-                        Stream.of(spec),
-                        spec.path("containers").valueStream(),
-                        spec.path("initContainers").valueStream())
-                .flatMap(parts -> parts)
-                .map(part -> part.path("resources"))
-                .flatMap(resources -> Stream.of(resources.path("requests"), resources.path("limits")))
-                .map(PodUsage::parse)
+    private static boolean isBestEffort(PodSpecView spec) {
+        return Stream.concat(
+                        Stream.of(spec.resources()),
+                        spec.allContainers().stream().map(ContainerView::resources))
+                .flatMap(resources -> Stream.of(resources.requests(), resources.limits()))
+                .map(ResourceListView::toMap)
                 .noneMatch(amounts -> COMPUTE.stream()
                         .anyMatch(resource -> amounts.containsKey(resource)
                                 && amounts.get(resource).signum() > 0));
     }
 
-    private static boolean looksElsewhere(JsonNode affinity) {
-        return Stream.of(affinity.path("podAffinity"), affinity.path("podAntiAffinity"))
-                .flatMap(rules -> Stream.concat(
-                        rules.path("requiredDuringSchedulingIgnoredDuringExecution")
-                                .valueStream(),
-                        rules.path("preferredDuringSchedulingIgnoredDuringExecution")
-                                .valueStream()
-                                .map(weighted -> weighted.path("podAffinityTerm"))))
-                .anyMatch(term -> !term.path("namespaces").isEmpty() || term.hasNonNull("namespaceSelector"));
+    private static boolean looksElsewhere(AffinityView affinity) {
+        return Stream.of(affinity.podAffinity(), affinity.podAntiAffinity())
+                .flatMap(rules -> Stream.concat(rules.required().stream(), rules.preferred().stream()))
+                .anyMatch(term -> !term.namespaces().isEmpty() || term.hasNamespaceSelector());
     }
 }

@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.PodView;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ public final class Usage {
         Map<String, Quantity> used = new TreeMap<>();
         used.put("count/" + resource, ONE);
         switch (resource) {
-            case Resources.PODS -> PodUsage.add(object, used, now);
+            case Resources.PODS -> PodUsage.add(PodView.of(object), used, now);
             case Resources.SERVICES -> addService(object.path("spec"), used);
             case Resources.PERSISTENT_VOLUME_CLAIMS -> addClaim(object, used);
             case Resources.SECRETS,

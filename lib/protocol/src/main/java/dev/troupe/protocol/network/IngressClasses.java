@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,7 +29,7 @@ public final class IngressClasses {
     /** The class of an Ingress; empty if it has none. */
     public static String className(JsonNode ingress) {
         String name = Json.text(ingress.path("spec"), "ingressClassName");
-        return name.isEmpty() ? Json.text(ingress.at("/metadata/annotations"), CLASS_ANNOTATION) : name;
+        return name.isEmpty() ? ObjectMetaView.of(ingress).annotation(CLASS_ANNOTATION) : name;
     }
 
     /** Whether the class of an Ingress is one of Troupe's. */
@@ -47,7 +48,7 @@ public final class IngressClasses {
 
     /** The Secrets with the certificates of an Ingress; every node that serves it needs them. */
     public static Set<ResourceKey> secrets(JsonNode ingress) {
-        String namespace = Json.text(ingress.path("metadata"), "namespace");
+        String namespace = ObjectMetaView.of(ingress).namespace();
         Set<ResourceKey> secrets = new HashSet<>();
         for (JsonNode tls : ingress.at("/spec/tls")) {
             String name = Json.text(tls, "secretName");

@@ -37,7 +37,7 @@ public final class RestartGrace {
 
     /** Identifies the Node's grant; empty without one. */
     public static String grant(StoredObject node) {
-        return Json.text(node.view().at("/metadata/annotations"), ANNOTATION);
+        return node.metadata().annotation(ANNOTATION);
     }
 
     /** The time of a grant; zero for none. */

@@ -1,8 +1,6 @@
 package dev.troupe.protocol.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
 
 /** How a Node says that its machine shuts down. */
 public final class ShutdownNotice {
@@ -11,7 +9,7 @@ public final class ShutdownNotice {
 
     private ShutdownNotice() {}
 
-    public static boolean isOn(JsonNode node) {
-        return Json.text(Conditions.find(node, "Ready"), "message").equals(MESSAGE);
+    public static boolean isOn(NodeView node) {
+        return node.status().condition("Ready").message().equals(MESSAGE);
     }
 }

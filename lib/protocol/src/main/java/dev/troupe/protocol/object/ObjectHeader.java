@@ -5,9 +5,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.OwnerReferenceView;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,26 +72,22 @@ public record ObjectHeader(
 
     /** Reads the header from an object's tree. */
     public static ObjectHeader of(JsonNode tree) {
-        JsonNode metadata = tree.path("metadata");
-        Map<String, String> labels = new HashMap<>();
-        metadata.path("labels")
-                .properties()
-                .forEach(e -> labels.put(e.getKey(), e.getValue().asText()));
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         List<Owner> owners = new ArrayList<>();
-        for (JsonNode owner : metadata.path("ownerReferences")) {
+        for (OwnerReferenceView owner : metadata.ownerReferences()) {
             owners.add(new Owner(
-                    owner.path("apiVersion").asText(""),
-                    owner.path("kind").asText(""),
-                    owner.path("name").asText(""),
-                    owner.path("uid").asText(""),
-                    owner.path("controller").asBoolean(false),
-                    owner.path("blockOwnerDeletion").asBoolean(false)));
+                    owner.apiVersion(),
+                    owner.kind(),
+                    owner.name(),
+                    owner.uid(),
+                    owner.controller(),
+                    owner.blockOwnerDeletion()));
         }
         return new ObjectHeader(
-                metadata.path("uid").asText(""),
-                Map.copyOf(labels),
+                metadata.uid(),
+                Map.copyOf(metadata.labels()),
                 List.copyOf(owners),
-                metadata.hasNonNull("deletionTimestamp"),
+                metadata.isTerminating(),
                 tree.path("spec").path("nodeName").asText(""));
     }
 }

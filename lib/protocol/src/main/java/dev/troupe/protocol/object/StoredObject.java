@@ -7,6 +7,9 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.TextGaps;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -195,6 +198,21 @@ public record StoredObject(
         return ParsedBodies.of(body);
     }
 
+    /** The metadata, read from the shared tree. The {@link #header} has a part of it without parsing. */
+    public ObjectMetaView metadata() {
+        return ObjectMetaView.of(view());
+    }
+
+    /** This object as a pod, read from the shared tree. */
+    public PodView asPod() {
+        return PodView.of(view());
+    }
+
+    /** This object as a Node, read from the shared tree. */
+    public NodeView asNode() {
+        return NodeView.of(view());
+    }
+
     /** A new tree with the resourceVersion; the caller may change it. */
     public ObjectNode tree() {
         ObjectNode tree = (ObjectNode) ParsedBodies.copy(body);
@@ -204,7 +222,7 @@ public record StoredObject(
         return tree;
     }
 
-    /** A typed view, for instance fabric8's {@code Pod}. */
+    /** A copy as an instance of a model class, such as fabric8's {@code Pod}. */
     public <T> T as(Class<T> type) {
         return Json.as(tree(), type);
     }

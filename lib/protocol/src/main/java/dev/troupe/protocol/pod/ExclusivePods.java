@@ -2,10 +2,10 @@ package dev.troupe.protocol.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
@@ -37,11 +37,14 @@ public final class ExclusivePods {
         return annotations.containsKey(StopAfter.ANNOTATION) || "true".equals(annotations.get(ANNOTATION));
     }
 
-    /** Whether a pod, or a template of pods, is exclusive. */
+    /** Whether a template of pods, or a pod that is being written, is exclusive. */
     public static boolean is(JsonNode pod) {
-        JsonNode annotations = annotations(pod);
-        return annotations.has(StopAfter.ANNOTATION)
-                || Json.text(annotations, ANNOTATION).equals("true");
+        return is(ObjectMetaView.of(pod).annotations());
+    }
+
+    /** Whether a pod is exclusive. */
+    public static boolean is(StoredObject pod) {
+        return is(pod.metadata().annotations());
     }
 
     /** The time without a lease after which the pod's node stops it; empty for never. */
@@ -51,10 +54,10 @@ public final class ExclusivePods {
 
     /** The time without a lease after which the pod has certainly been stopped; empty if it may still run. */
     public static Optional<Duration> certainlyStoppedAfter(StoredObject pod, ChangeFeed feed) {
-        boolean understood = Json.text(annotations(pod.view()), ANNOTATION).equals("true")
+        boolean understood = pod.metadata().annotation(ANNOTATION).equals("true")
                 || feed.find(ResourceKey.clusterScoped(
                                 Resources.NODES, pod.header().nodeName()))
-                        .filter(node -> annotations(node.view()).has(NODE_ANNOTATION))
+                        .filter(node -> node.metadata().annotations().containsKey(NODE_ANNOTATION))
                         .isPresent();
         return askedTime(pod.view()).filter(time -> understood && PodMobility.of(pod, feed) == PodMobility.MOVABLE);
     }
@@ -80,11 +83,7 @@ public final class ExclusivePods {
         if (!is(tree)) {
             return Optional.empty();
         }
-        JsonNode time = annotations(tree).get(StopAfter.ANNOTATION);
-        return (time == null ? Optional.of(StopAfter.AT_ONCE) : StopAfter.parse(time.asText())).map(StopAfter::time);
-    }
-
-    private static JsonNode annotations(JsonNode pod) {
-        return pod.path("metadata").path("annotations");
+        String time = ObjectMetaView.of(tree).annotations().get(StopAfter.ANNOTATION);
+        return (time == null ? Optional.of(StopAfter.AT_ONCE) : StopAfter.parse(time)).map(StopAfter::time);
     }
 }

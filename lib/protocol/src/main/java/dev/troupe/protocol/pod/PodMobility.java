@@ -1,17 +1,19 @@
 package dev.troupe.protocol.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.NodeSelectorTerm;
+import dev.troupe.api.view.PodSpecView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Whether the successor of a pod could run on another node. */
 public enum PodMobility {
@@ -25,9 +27,9 @@ public enum PodMobility {
 
     /** @param feed provides the pod's claims and volumes */
     public static PodMobility of(StoredObject pod, ChangeFeed feed) {
-        JsonNode spec = pod.view().path("spec");
-        if (spec.path("nodeSelector").has(HOSTNAME)
-                || namesOneNode(spec.at("/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution"))) {
+        PodSpecView spec = pod.asPod().spec();
+        if (spec.nodeSelector().containsKey(HOSTNAME)
+                || namesOneNode(spec.affinity().requiredNodes())) {
             return PINNED;
         }
         PodMobility found = MOVABLE;
@@ -42,16 +44,20 @@ public enum PodMobility {
                     .flatMap(bound -> feed.find(ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, bound)));
             if (volume.isEmpty()) {
                 found = UNKNOWN;
-            } else if (namesOneNode(volume.get().view().at("/spec/nodeAffinity/required"))) {
+            } else if (namesOneNode(
+                    NodeSelectorTerm.listOf(volume.get().view().at("/spec/nodeAffinity/required/nodeSelectorTerms")))) {
                 return PINNED;
             }
         }
         return found;
     }
 
-    private static boolean namesOneNode(JsonNode selector) {
+    private static boolean namesOneNode(@Nullable List<NodeSelectorTerm> terms) {
+        if (terms == null) {
+            return false;
+        }
         Set<String> nodes = new HashSet<>();
-        for (NodeSelectorTerm term : NodeSelectorTerm.listOf(selector.path("nodeSelectorTerms"))) {
+        for (NodeSelectorTerm term : terms) {
             Optional<NodeSelectorTerm.Condition> naming = Stream.concat(
                             term.names().stream(),
                             term.labels().stream().filter(label -> label.key().equals(HOSTNAME)))

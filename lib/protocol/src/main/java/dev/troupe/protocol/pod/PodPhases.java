@@ -1,6 +1,5 @@
 package dev.troupe.protocol.pod;
 
-import dev.troupe.api.Json;
 import dev.troupe.protocol.object.StoredObject;
 
 /** What controllers of the whole cluster want to know about each change of a pod. */
@@ -12,12 +11,11 @@ public final class PodPhases {
         if (!pod.mentions("\"Succeeded\"") && !pod.mentions("\"Failed\"")) {
             return false; // without parsing
         }
-        String phase = Json.text(pod.view().path("status"), "phase");
-        return phase.equals("Succeeded") || phase.equals("Failed");
+        return pod.asPod().status().isFinished();
     }
 
     /** Whether the pod's spec has changed since its creation, other than by its binding. Only then can it be resized. */
     public static boolean edited(StoredObject pod) {
-        return pod.view().path("metadata").path("generation").asLong() > 1;
+        return pod.metadata().generation() > 1;
     }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.protocol.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,7 +17,8 @@ public record OrphanedVolume(String name, String path) {
 
     /** Those of a Node. */
     public static List<OrphanedVolume> of(JsonNode node) {
-        return Json.text(node.at("/metadata/annotations"), KEY)
+        return ObjectMetaView.of(node)
+                .annotation(KEY)
                 .lines()
                 .map(line -> line.split(" ", 2))
                 .filter(words -> words.length == 2)

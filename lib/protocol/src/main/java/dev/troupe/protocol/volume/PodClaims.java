@@ -1,7 +1,7 @@
 package dev.troupe.protocol.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.VolumeView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
@@ -15,13 +15,14 @@ public final class PodClaims {
     private PodClaims() {}
 
     /** The names of the claims, also of those that the pod's ephemeral volumes create. */
-    public static List<String> of(String podName, JsonNode spec) {
+    public static List<String> of(String podName, PodSpecView spec) {
         List<String> names = new ArrayList<>();
-        for (JsonNode volume : spec.path("volumes")) {
-            if (volume.has("persistentVolumeClaim")) {
-                names.add(Json.text(volume.path("persistentVolumeClaim"), "claimName"));
-            } else if (volume.has("ephemeral")) {
-                names.add(ephemeral(podName, Json.text(volume, "name")));
+        for (VolumeView volume : spec.volumes()) {
+            String claim = volume.claimName();
+            if (claim != null) {
+                names.add(claim);
+            } else if (volume.isEphemeral()) {
+                names.add(ephemeral(podName, volume.name()));
             }
         }
         return names;
@@ -38,13 +39,11 @@ public final class PodClaims {
     }
 
     /** Whether an ephemeral volume of the pod creates this claim. */
-    public static boolean isEphemeral(String podName, JsonNode spec, String claim) {
+    public static boolean isEphemeral(String podName, PodSpecView spec, String claim) {
         return claim.startsWith(podName + '-')
-                && spec.path("volumes")
-                        .valueStream()
-                        .filter(volume -> volume.has("ephemeral"))
-                        .anyMatch(volume ->
-                                ephemeral(podName, Json.text(volume, "name")).equals(claim));
+                && spec.volumes().stream()
+                        .filter(VolumeView::isEphemeral)
+                        .anyMatch(volume -> ephemeral(podName, volume.name()).equals(claim));
     }
 
     /** Whether a claim was created for this pod, and not for an earlier one of the same name or by a user. */

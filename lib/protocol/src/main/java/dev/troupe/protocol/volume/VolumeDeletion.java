@@ -3,6 +3,7 @@ package dev.troupe.protocol.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -34,16 +35,14 @@ public enum VolumeDeletion {
 
     /** The keys of all such annotations of a Node. */
     public static List<String> keys(JsonNode node) {
-        return node.at("/metadata/annotations")
-                .propertyStream()
-                .map(annotation -> annotation.getKey())
+        return ObjectMetaView.of(node).annotations().keySet().stream()
                 .filter(key -> key.startsWith(PREFIX))
                 .toList();
     }
 
     /** What a Node says about a volume. */
     public static Optional<VolumeDeletion> of(JsonNode node, String volume) {
-        String text = Json.text(node.at("/metadata/annotations"), key(volume));
+        String text = ObjectMetaView.of(node).annotation(key(volume));
         return Arrays.stream(values())
                 .filter(reason -> reason.text().equals(text))
                 .findFirst();

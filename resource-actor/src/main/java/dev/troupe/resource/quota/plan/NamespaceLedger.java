@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.quota.PodUsage;
 import dev.troupe.api.quota.Quota;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
@@ -140,7 +141,7 @@ public final class NamespaceLedger {
             return;
         }
         ObjectNode tree = object.tree();
-        Instant end = key.resource().equals(Resources.PODS) ? PodUsage.freeAt(tree) : null;
+        Instant end = key.resource().equals(Resources.PODS) ? PodUsage.freeAt(PodView.of(tree)) : null;
         if (end != null && !now.isAfter(end)) {
             ends.put(key, end);
         } else {

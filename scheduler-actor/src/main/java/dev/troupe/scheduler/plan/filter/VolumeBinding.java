@@ -82,7 +82,7 @@ public final class VolumeBinding implements Filter {
         return !PodClaims.isOwned(claim.object().header(), pod.uid())
                 && PodClaims.isEphemeral(
                         pod.key().name(),
-                        pod.object().tree().path("spec"),
+                        pod.object().asPod().spec(),
                         claim.object().key().name());
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.scheduler.plan.score;
 
+import dev.troupe.api.view.AffinityView;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
 
@@ -30,8 +31,8 @@ public final class NodeAffinityScore implements Score {
     public long mark(PodInfo pod, NodeTable nodes, int place) {
         long sum = 0;
         for (int i = 0; i < pod.preferred().size(); i++) {
-            PodInfo.Preferred preferred = pod.preferred().get(i);
-            if (preferred.term().matches(nodes.name(place), nodes.labels(place))) {
+            AffinityView.PreferredNodes preferred = pod.preferred().get(i);
+            if (preferred.preference().matches(nodes.name(place), nodes.labels(place))) {
                 sum += preferred.weight();
             }
         }

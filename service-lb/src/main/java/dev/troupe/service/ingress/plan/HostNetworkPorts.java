@@ -1,8 +1,9 @@
 package dev.troupe.service.ingress.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.view.ContainerPortView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.feed.Change;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,24 +23,20 @@ public final class HostNetworkPorts {
         ResourceKey key = change.object().key();
         Set<Integer> now = change.type() == Change.Type.DELETED
                 ? Set.of()
-                : wanted(change.object().tree());
+                : wanted(change.object().asPod());
         Set<Integer> before = now.isEmpty() ? ports.remove(key) : ports.put(key, now);
         return !now.equals(before == null ? Set.of() : before);
     }
 
-    private static Set<Integer> wanted(JsonNode pod) {
-        String phase = Json.text(pod.path("status"), "phase");
-        JsonNode spec = pod.path("spec");
-        if (!spec.path("hostNetwork").asBoolean() || phase.equals("Succeeded") || phase.equals("Failed")) {
+    private static Set<Integer> wanted(PodView pod) {
+        if (!pod.spec().hostNetwork() || pod.status().isFinished()) {
             return Set.of();
         }
         Set<Integer> wanted = new HashSet<>();
-        for (String kind : new String[] {"initContainers", "containers"}) {
-            for (JsonNode container : spec.path(kind)) {
-                for (JsonNode port : container.path("ports")) {
-                    if (!Json.text(port, "protocol").equals("UDP")) {
-                        wanted.add(port.path("containerPort").asInt());
-                    }
+        for (ContainerView container : pod.spec().allContainers()) {
+            for (ContainerPortView port : container.ports()) {
+                if (!port.protocol().equals("UDP")) {
+                    wanted.add(port.containerPort());
                 }
             }
         }

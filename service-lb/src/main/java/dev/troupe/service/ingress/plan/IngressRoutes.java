@@ -2,6 +2,7 @@ package dev.troupe.service.ingress.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,8 +47,8 @@ public record IngressRoutes(
 
     /** Reads an Ingress that has passed validation; parts that are still invalid are ignored. */
     public static IngressRoutes of(JsonNode ingress) {
-        JsonNode metadata = ingress.path("metadata");
-        String namespace = Json.text(metadata, "namespace");
+        ObjectMetaView metadata = ObjectMetaView.of(ingress);
+        String namespace = metadata.namespace();
         JsonNode spec = ingress.path("spec");
         List<Rule> rules = new ArrayList<>();
         Set<String> hosts = new HashSet<>();
@@ -67,8 +68,8 @@ public record IngressRoutes(
             hosts.add("");
         }
         return new IngressRoutes(
-                namespace + '/' + Json.text(metadata, "name"),
-                Json.text(metadata, "creationTimestamp"),
+                namespace + '/' + metadata.name(),
+                metadata.creationTimestampText(),
                 List.copyOf(rules),
                 Set.copyOf(hosts),
                 byDefault,

@@ -1,9 +1,9 @@
 package dev.troupe.service.ingress.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
 import java.util.SortedSet;
 
 /** Where an Ingress is served, as in its status. */
@@ -11,16 +11,9 @@ public final class IngressStatus {
     private IngressStatus() {}
 
     /** The address at which a Node serves Ingresses, empty while it is not ready. */
-    public static String address(JsonNode node) {
-        if (!Conditions.find(node, "Ready").isMissingNode() && !Conditions.isTrue(node, "Ready")) {
-            return "";
-        }
-        for (JsonNode address : node.at("/status/addresses")) {
-            if (Json.text(address, "type").equals("InternalIP")) {
-                return Json.text(address, "address");
-            }
-        }
-        return "";
+    public static String address(NodeView node) {
+        ConditionView ready = node.status().condition("Ready");
+        return ready.exists() && !ready.isTrue() ? "" : node.status().internalIP();
     }
 
     /** {@code status.loadBalancer.ingress} for these addresses. */

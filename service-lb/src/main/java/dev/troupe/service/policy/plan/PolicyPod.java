@@ -1,10 +1,12 @@
 package dev.troupe.service.policy.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ContainerPortView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.ServicePort;
 import java.util.ArrayList;
@@ -70,31 +72,25 @@ public record PolicyPod(
         if (on.isEmpty()) {
             return Optional.empty();
         }
-        JsonNode pod = object.view();
-        String phase = Json.text(pod.path("status"), "phase");
-        if (pod.path("spec").path("hostNetwork").asBoolean() || phase.equals("Succeeded") || phase.equals("Failed")) {
+        PodView pod = object.asPod();
+        if (pod.spec().hostNetwork() || pod.status().isFinished()) {
             return Optional.empty();
         }
-        String told = admitted.isEmpty() ? Json.text(pod.path("status"), "podIP") : admitted;
+        String told = admitted.isEmpty() ? pod.status().podIP() : admitted;
         return Optional.of(new PolicyPod(
                 object.key(),
                 object.header().labels(),
                 told.isEmpty() || !IpAddress.parse(told).isV4() ? "" : told,
                 on.equals(node),
-                ports(pod.path("spec"))));
+                ports(pod.spec())));
     }
 
-    private static List<NamedPort> ports(JsonNode spec) {
+    private static List<NamedPort> ports(PodSpecView spec) {
         List<NamedPort> ports = new ArrayList<>();
-        for (String containers : List.of("containers", "initContainers")) {
-            for (JsonNode container : spec.path(containers)) {
-                for (JsonNode port : container.path("ports")) {
-                    String name = Json.text(port, "name");
-                    if (!name.isEmpty()) {
-                        String protocol = Json.text(port, "protocol");
-                        named((protocol.isEmpty() ? "TCP" : protocol).toLowerCase(Locale.ROOT), name, port)
-                                .ifPresent(ports::add);
-                    }
+        for (ContainerView container : spec.allContainers()) {
+            for (ContainerPortView port : container.ports()) {
+                if (!port.name().isEmpty()) {
+                    named(port).ifPresent(ports::add);
                 }
             }
         }
@@ -102,10 +98,10 @@ public record PolicyPod(
     }
 
     /** Empty for an invalid port: no rule can express it. */
-    private static Optional<NamedPort> named(String protocol, String name, JsonNode port) {
+    private static Optional<NamedPort> named(ContainerPortView port) {
         try {
             return Optional.of(
-                    new NamedPort(protocol, name, port.path("containerPort").asInt()));
+                    new NamedPort(port.protocol().toLowerCase(Locale.ROOT), port.name(), port.containerPort()));
         } catch (IllegalArgumentException none) {
             return Optional.empty();
         }

@@ -1,14 +1,13 @@
 package dev.troupe.workload.autoscaling.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
+import dev.troupe.api.view.ResourceListView;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,21 +26,21 @@ public record ScaledPod(
         @Nullable Instant startTime,
         String ready,
         Instant readySince,
-        JsonNode spec) {
+        PodSpecView spec) {
 
     public static ScaledPod of(StoredObject pod) {
-        JsonNode tree = pod.tree();
-        JsonNode condition = Conditions.find(tree, "Ready");
-        Instant since = Timestamps.parse(Json.text(condition, "lastTransitionTime"));
+        PodView view = pod.asPod();
+        ConditionView condition = view.status().condition("Ready");
+        Instant since = condition.lastTransitionTime();
         return new ScaledPod(
                 pod.key().name(),
                 pod.header().uid(),
-                tree.at("/status/phase").asText(""),
+                view.status().phase(),
                 pod.header().terminating(),
-                Timestamps.parse(tree.at("/status/startTime").asText("")),
-                Json.text(condition, "status"),
+                view.status().startTime(),
+                condition.status(),
                 since == null ? Instant.EPOCH : since,
-                tree.path("spec"));
+                view.spec());
     }
 
     /**
@@ -51,15 +50,15 @@ public record ScaledPod(
      * @throws MetricUnavailable if a container requests none, so that a utilization cannot be computed
      */
     long requestMillis(String resource, String container) {
-        JsonNode whole = spec.path("resources").path("requests");
+        ResourceListView whole = spec.resources().requests();
         if (container.isEmpty() && !whole.isEmpty()) {
             return wholeRequest(whole, resource);
         }
         long sum = 0;
-        for (JsonNode each : lastingContainers()) {
-            String name = Json.text(each, "name");
+        for (ContainerView each : spec.containersAndSidecars()) {
+            String name = each.name();
             if (container.isEmpty() || container.equals(name)) {
-                Quantity request = request(each, resource);
+                Quantity request = each.resources().requests().get(resource);
                 if (request == null) {
                     throw new MetricUnavailable(
                             "missing request for " + resource + " in container " + name + " of Pod " + this.name);
@@ -77,36 +76,19 @@ public record ScaledPod(
     }
 
     /** A pod may request some resources as a whole; its containers' requests count for the others. */
-    private long wholeRequest(JsonNode requests, String resource) {
-        Quantity request = Quantity.parseOrNull(Json.text(requests, resource));
+    private long wholeRequest(ResourceListView requests, String resource) {
+        Quantity request = requests.get(resource);
         if (request != null) {
             return request.milliValue();
         }
         long sum = 0;
-        for (JsonNode each : lastingContainers()) {
-            Quantity part = request(each, resource);
+        for (ContainerView each : spec.containersAndSidecars()) {
+            Quantity part = each.resources().requests().get(resource);
             sum += part == null ? 0 : part.milliValue();
         }
         if (sum == 0) {
             throw new MetricUnavailable("missing pod-level request for " + resource + " in Pod " + name);
         }
         return sum;
-    }
-
-    private static @Nullable Quantity request(JsonNode container, String resource) {
-        return Quantity.parseOrNull(
-                container.path("resources").path("requests").path(resource).asText(""));
-    }
-
-    /** Containers and sidecars. */
-    private List<JsonNode> lastingContainers() {
-        List<JsonNode> containers = new ArrayList<>();
-        spec.path("containers").forEach(containers::add);
-        for (JsonNode init : spec.path("initContainers")) {
-            if (Json.text(init, "restartPolicy").equals("Always")) {
-                containers.add(init);
-            }
-        }
-        return containers;
     }
 }

@@ -7,6 +7,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.cron.TimeZones;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.Owners;
 import java.time.Instant;
@@ -69,8 +70,7 @@ public record CronJobFacts(StoredObject object, ObjectNode tree) {
     }
 
     Instant createdAt() {
-        Instant created = Timestamps.parse(Json.text(tree.path("metadata"), "creationTimestamp"));
-        return created == null ? Instant.EPOCH : created;
+        return ObjectMetaView.of(tree).creationTimestamp();
     }
 
     /** The key of the Job for this time; always the same, so that it cannot start twice. */
@@ -84,11 +84,11 @@ public record CronJobFacts(StoredObject object, ObjectNode tree) {
         ObjectNode job = Json.object().put("apiVersion", "batch/v1").put("kind", "Job");
         ObjectNode metadata =
                 job.putObject("metadata").put("name", jobAt(time).name()).put("namespace", key().namespace());
-        if (template.path("metadata").get("labels") instanceof ObjectNode labels) {
-            metadata.set("labels", labels.deepCopy());
+        ObjectMetaView given = ObjectMetaView.of(template);
+        if (!given.labels().isEmpty()) {
+            metadata.set("labels", given.copyLabels());
         }
-        ObjectNode annotations =
-                template.path("metadata").get("annotations") instanceof ObjectNode own ? own.deepCopy() : Json.object();
+        ObjectNode annotations = given.copyAnnotations();
         ZoneId zone = zone();
         annotations.put(SCHEDULED, RFC_3339.format(time.atZone(zone == null ? ZoneOffset.UTC : zone)));
         metadata.set("annotations", annotations);

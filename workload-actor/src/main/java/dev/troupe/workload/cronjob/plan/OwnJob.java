@@ -1,10 +1,10 @@
 package dev.troupe.workload.cronjob.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.job.plan.JobFacts;
 import java.time.Instant;
@@ -28,12 +28,12 @@ public record OwnJob(
 
     public static OwnJob of(StoredObject object) {
         JobFacts job = JobFacts.of(object);
-        JsonNode annotations = job.tree().path("metadata").path("annotations");
+
         return new OwnJob(
                 object.key(),
                 object.header().uid(),
                 object.revision(),
-                annotations.has(CronJobFacts.SCHEDULED),
+                ObjectMetaView.of(job.tree()).annotations().containsKey(CronJobFacts.SCHEDULED),
                 object.header().terminating(),
                 job.finished() ? Json.text(job.end(), "type") : "",
                 job.startTime(),

@@ -10,8 +10,6 @@ public record DaemonNodeFields(String name, Map<String, String> labels, List<Tai
 
     public static DaemonNodeFields of(StoredObject node) {
         return new DaemonNodeFields(
-                node.key().name(),
-                node.header().labels(),
-                Taint.of(node.tree().path("spec").path("taints")));
+                node.key().name(), node.header().labels(), node.asNode().spec().taints());
     }
 }

@@ -1,12 +1,13 @@
 package dev.troupe.workload.daemonset.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.select.NodeSelectorTerm;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * A pod of a DaemonSet.
@@ -27,21 +28,17 @@ public record DaemonPod(PodSummary pod, String target) {
 
     public static DaemonPod of(StoredObject object) {
         PodSummary pod = PodSummary.of(object);
-        return new DaemonPod(pod, pod.nodeName().isEmpty() ? wantedNode(object.tree()) : pod.nodeName());
+        return new DaemonPod(pod, pod.nodeName().isEmpty() ? wantedNode(object.asPod()) : pod.nodeName());
     }
 
-    private static String wantedNode(ObjectNode pod) {
-        JsonNode terms = pod.path("spec")
-                .path("affinity")
-                .path("nodeAffinity")
-                .path("requiredDuringSchedulingIgnoredDuringExecution")
-                .path("nodeSelectorTerms");
-        for (JsonNode term : terms) {
-            for (JsonNode field : term.path("matchFields")) {
-                if (Json.text(field, "key").equals("metadata.name")
-                        && Json.text(field, "operator").equals("In")
-                        && field.path("values").size() == 1) {
-                    return field.path("values").path(0).asText();
+    private static String wantedNode(PodView pod) {
+        for (NodeSelectorTerm term :
+                Objects.requireNonNullElse(pod.spec().affinity().requiredNodes(), List.<NodeSelectorTerm>of())) {
+            for (NodeSelectorTerm.Condition field : term.names()) {
+                if (field.key().equals("metadata.name")
+                        && field.operator().equals("In")
+                        && field.values().size() == 1) {
+                    return field.values().getFirst();
                 }
             }
         }

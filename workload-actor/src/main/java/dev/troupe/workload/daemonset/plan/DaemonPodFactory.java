@@ -2,6 +2,7 @@ package dev.troupe.workload.daemonset.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodView;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodFactory;
 
@@ -22,7 +23,7 @@ public final class DaemonPodFactory {
             labels.put(DaemonPod.GENERATION, set.templateGeneration());
         }
         ObjectNode spec = Json.child(pod, "spec");
-        spec.set("tolerations", DaemonTolerations.of(spec));
+        spec.set("tolerations", DaemonTolerations.of(PodView.of(pod).spec()));
         // It replaces other required terms: the node matches them already.
         Json.child(
                         Json.child(Json.child(spec, "affinity"), "nodeAffinity"),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.deployment.plan.DeploymentFacts;
 import dev.troupe.workload.revision.plan.RevisionOwner;
@@ -34,7 +35,7 @@ public record DaemonSetFacts(
 
     public static DaemonSetFacts of(StoredObject object) {
         ObjectNode tree = object.tree();
-        JsonNode metadata = tree.path("metadata");
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         JsonNode spec = tree.path("spec");
         ObjectNode template = spec.get("template") instanceof ObjectNode own ? own : Json.object();
         JsonNode strategy = spec.path("updateStrategy");
@@ -43,13 +44,13 @@ public record DaemonSetFacts(
                 object.header().terminating(),
                 LabelSelector.of(spec.path("selector")),
                 template,
-                Json.text(metadata.path("annotations"), TEMPLATE_GENERATION),
+                metadata.annotation(TEMPLATE_GENERATION),
                 Placement.of(template),
                 Json.text(strategy, "type").equals("RollingUpdate"),
                 strategy.path("rollingUpdate"),
                 spec.path("minReadySeconds").asInt(0),
                 spec.path("revisionHistoryLimit").asInt(10),
-                metadata.path("generation").asLong(),
+                metadata.generation(),
                 tree.get("status") instanceof ObjectNode status ? status : Json.object());
     }
 

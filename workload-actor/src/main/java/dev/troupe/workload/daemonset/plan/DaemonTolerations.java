@@ -1,9 +1,9 @@
 package dev.troupe.workload.daemonset.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodSpecView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,16 +14,16 @@ final class DaemonTolerations {
     private DaemonTolerations() {}
 
     /** The tolerations of the spec, and those that each daemon pod gets. */
-    static ArrayNode of(JsonNode spec) {
+    static ArrayNode of(PodSpecView spec) {
         List<ObjectNode> all = new ArrayList<>();
-        spec.path("tolerations").forEach(own -> all.add(((ObjectNode) own).deepCopy()));
+        spec.copyTolerations().forEach(own -> all.add((ObjectNode) own));
         put(all, "not-ready", "NoExecute");
         put(all, "unreachable", "NoExecute");
         put(all, "disk-pressure", "NoSchedule");
         put(all, "memory-pressure", "NoSchedule");
         put(all, "pid-pressure", "NoSchedule");
         put(all, "unschedulable", "NoSchedule");
-        if (spec.path("hostNetwork").asBoolean(false)) {
+        if (spec.hostNetwork()) {
             put(all, "network-unavailable", "NoSchedule");
         }
         return Json.array().addAll(all);

@@ -1,12 +1,11 @@
 package dev.troupe.workload.daemonset.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.select.NodeSelectorTerm;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
-import java.util.HashMap;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -35,17 +34,11 @@ public record Placement(
     }
 
     public static Placement of(ObjectNode template) {
-        JsonNode spec = template.path("spec");
-        Map<String, String> selector = new HashMap<>();
-        spec.path("nodeSelector")
-                .properties()
-                .forEach(label -> selector.put(label.getKey(), label.getValue().asText()));
-        JsonNode required =
-                spec.path("affinity").path("nodeAffinity").path("requiredDuringSchedulingIgnoredDuringExecution");
+        PodSpecView spec = PodView.of(template).spec();
         return new Placement(
-                Json.text(spec, "nodeName"),
-                Map.copyOf(selector),
-                required.isObject() ? NodeSelectorTerm.listOf(required.path("nodeSelectorTerms")) : null,
+                spec.nodeName(),
+                Map.copyOf(spec.nodeSelector()),
+                spec.affinity().requiredNodes(),
                 Toleration.of(DaemonTolerations.of(spec)));
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -39,12 +39,9 @@ public record DeploymentFacts(
 
     public static DeploymentFacts of(StoredObject object) {
         ObjectNode tree = object.tree();
-        JsonNode metadata = tree.path("metadata");
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         JsonNode spec = tree.path("spec");
-        Map<String, String> annotations = new LinkedHashMap<>();
-        metadata.path("annotations")
-                .properties()
-                .forEach(e -> annotations.put(e.getKey(), e.getValue().asText()));
+
         int replicas = spec.path("replicas").asInt(1);
         boolean recreate = Json.text(spec.path("strategy"), "type").equals("Recreate");
         JsonNode rolling = spec.path("strategy").path("rollingUpdate");
@@ -65,11 +62,11 @@ public record DeploymentFacts(
                 spec.path("minReadySeconds").asInt(0),
                 spec.path("revisionHistoryLimit").asInt(Integer.MAX_VALUE),
                 spec.path("progressDeadlineSeconds").asInt(Integer.MAX_VALUE),
-                annotations,
+                metadata.annotations(),
                 LabelSelector.of(spec.path("selector")),
                 spec.get("selector") instanceof ObjectNode selector ? selector : Json.object(),
                 spec.get("template") instanceof ObjectNode template ? template : Json.object(),
-                metadata.path("generation").asLong(),
+                metadata.generation(),
                 tree.get("status") instanceof ObjectNode status ? status : Json.object());
     }
 

@@ -3,6 +3,7 @@ package dev.troupe.workload.job.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.time.DurationLimits;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,7 +88,7 @@ public record Conclusion(boolean success, String reason, String message, boolean
     /** Containers that restart inside their pod count as well. */
     private static boolean restartedTooOften(JobView view) {
         JsonNode spec = view.job().spec();
-        if (!Json.text(spec.path("template").path("spec"), "restartPolicy").equals("OnFailure")) {
+        if (!PodView.of(view.job().template()).spec().restartPolicy().equals("OnFailure")) {
             return false;
         }
         int restarts = view.pods().stream()

@@ -2,7 +2,6 @@ package dev.troupe.workload.job.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import java.util.List;
 
 /**
  * The pod failure policy of a Job: the first rule that matches a failed pod decides.
@@ -54,14 +53,10 @@ public record FailurePolicy(JsonNode rules) {
 
     private static String exitCode(JsonNode requirement, JobPod pod) {
         String container = Json.text(requirement, "containerName");
-        for (String list : List.of("containerStatuses", "initContainerStatuses")) {
-            for (JsonNode status : pod.failure().path(list)) {
-                String name = Json.text(status, "name");
-                int code =
-                        status.path("state").path("terminated").path("exitCode").asInt(0);
-                if (code != 0 && (container.isEmpty() || container.equals(name)) && matches(code, requirement)) {
-                    return "Container " + name + " for pod " + name(pod) + " failed with exit code " + code;
-                }
+        for (PodFailure.Exit exit : pod.failure().exits()) {
+            if ((container.isEmpty() || container.equals(exit.container())) && matches(exit.code(), requirement)) {
+                return "Container " + exit.container() + " for pod " + name(pod) + " failed with exit code "
+                        + exit.code();
             }
         }
         return "";
@@ -73,11 +68,11 @@ public record FailurePolicy(JsonNode rules) {
     }
 
     private static String condition(JsonNode patterns, JobPod pod) {
-        for (JsonNode condition : pod.failure().path("conditions")) {
+        for (PodFailure.Condition condition : pod.failure().conditions()) {
             for (JsonNode pattern : patterns) {
-                if (pattern.path("type").equals(condition.path("type"))
-                        && pattern.path("status").equals(condition.path("status"))) {
-                    return "Pod " + name(pod) + " has condition " + Json.text(condition, "type");
+                if (Json.text(pattern, "type").equals(condition.type())
+                        && Json.text(pattern, "status").equals(condition.status())) {
+                    return "Pod " + name(pod) + " has condition " + condition.type();
                 }
             }
         }

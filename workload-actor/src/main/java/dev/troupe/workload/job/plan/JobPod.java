@@ -1,10 +1,9 @@
 package dev.troupe.workload.job.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Instant;
@@ -19,7 +18,7 @@ import java.time.Instant;
  * @param restarts the restarts of all its containers
  * @param abandoned it is terminating, and no node will report its end any more
  * @param endedAt when it finished or was deleted; for other pods when it was created
- * @param failure its status if it failed or is terminating, for {@link FailurePolicy}; otherwise a missing node
+ * @param failure empty unless it has failed or is terminating
  */
 public record JobPod(
         PodSummary summary,
@@ -30,7 +29,7 @@ public record JobPod(
         int restarts,
         boolean abandoned,
         Instant endedAt,
-        JsonNode failure) {
+        PodFailure failure) {
     /** The finalizer of pods that are not counted in the status of their Job yet. */
     public static final String FINALIZER = "batch.kubernetes.io/job-tracking";
 
@@ -40,33 +39,28 @@ public record JobPod(
     static final int NO_INDEX = -1;
 
     public static JobPod of(StoredObject object) {
-        ObjectNode tree = object.tree();
-        PodSummary summary = PodSummary.of(object, tree);
-        JsonNode metadata = tree.path("metadata");
-        JsonNode annotations = metadata.path("annotations");
-        JsonNode status = tree.path("status");
+        PodView pod = object.asPod();
+        PodSummary summary = PodSummary.of(object);
+        ObjectMetaView metadata = pod.metadata();
         int restarts = 0;
-        for (String list : new String[] {"initContainerStatuses", "containerStatuses"}) {
-            for (JsonNode container : status.path(list)) {
-                restarts += container.path("restartCount").asInt();
-            }
+        for (ContainerStatusView container : pod.status().allContainerStatuses()) {
+            restarts += container.restartCount();
         }
         boolean over = summary.terminating() || summary.finished();
         return new JobPod(
                 summary,
-                Json.texts(metadata.path("finalizers")).contains(FINALIZER),
-                number(annotations, INDEX, NO_INDEX),
-                number(annotations, FAILURES, 0),
-                number(annotations, IGNORED_FAILURES, 0),
+                metadata.finalizers().contains(FINALIZER),
+                number(metadata, INDEX, NO_INDEX),
+                number(metadata, FAILURES, 0),
+                number(metadata, IGNORED_FAILURES, 0),
                 restarts,
-                summary.terminating()
-                        && metadata.path("deletionGracePeriodSeconds").asLong(0) == 0,
-                over ? PodEnd.of(tree, summary.createdAt()) : summary.createdAt(),
-                over && !summary.phase().equals("Succeeded") ? status : MissingNode.getInstance());
+                summary.terminating() && metadata.deletionGracePeriodSeconds() == 0,
+                over ? PodEnd.of(pod, summary.createdAt()) : summary.createdAt(),
+                over && !summary.phase().equals("Succeeded") ? PodFailure.of(pod.status()) : PodFailure.NONE);
     }
 
-    private static int number(JsonNode annotations, String name, int otherwise) {
-        String text = Json.text(annotations, name);
+    private static int number(ObjectMetaView metadata, String name, int otherwise) {
+        String text = metadata.annotation(name);
         try {
             return Math.max(Integer.parseInt(text), otherwise);
         } catch (NumberFormatException e) {

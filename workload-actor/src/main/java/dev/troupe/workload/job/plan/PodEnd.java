@@ -1,10 +1,10 @@
 package dev.troupe.workload.job.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.PodView;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out when a pod ended, which its status does not state directly. */
@@ -16,26 +16,23 @@ final class PodEnd {
      *
      * @param otherwise the result if nothing of this is known
      */
-    static Instant of(JsonNode pod, Instant otherwise) {
-        Instant end = lastContainer(pod.path("status").path("containerStatuses"));
-        if (end == null && Conditions.status(pod, "Ready").equals("False")) {
-            end = Timestamps.parse(Json.text(Conditions.find(pod, "Ready"), "lastTransitionTime"));
+    static Instant of(PodView pod, Instant otherwise) {
+        Instant end = lastContainer(pod.status().containerStatuses());
+        ConditionView ready = pod.status().condition("Ready");
+        if (end == null && ready.isFalse()) {
+            end = ready.lastTransitionTime();
         }
         if (end == null) {
-            JsonNode metadata = pod.path("metadata");
-            Instant deletion = Timestamps.parse(Json.text(metadata, "deletionTimestamp"));
-            end = deletion == null
-                    ? null
-                    : deletion.minusSeconds(
-                            metadata.path("deletionGracePeriodSeconds").asLong(0));
+            Instant deletion = pod.metadata().deletionTimestamp();
+            end = deletion == null ? null : deletion.minusSeconds(pod.metadata().deletionGracePeriodSeconds());
         }
         return end == null ? otherwise : end;
     }
 
-    private static @Nullable Instant lastContainer(JsonNode containers) {
+    private static @Nullable Instant lastContainer(List<ContainerStatusView> containers) {
         Instant last = null;
-        for (JsonNode container : containers) {
-            Instant end = Timestamps.parse(Json.text(container.path("state").path("terminated"), "finishedAt"));
+        for (ContainerStatusView container : containers) {
+            Instant end = container.finishedAt();
             if (end == null) {
                 return null;
             }

@@ -5,12 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.Timestamps;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.Owners;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -38,24 +37,20 @@ public record ReplicaSetFacts(
 
     public static ReplicaSetFacts of(StoredObject object) {
         ObjectNode tree = object.tree();
-        JsonNode metadata = tree.path("metadata");
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         JsonNode spec = tree.path("spec");
-        Map<String, String> annotations = new LinkedHashMap<>();
-        metadata.path("annotations")
-                .properties()
-                .forEach(e -> annotations.put(e.getKey(), e.getValue().asText()));
-        Instant createdAt = Timestamps.parse(Json.text(metadata, "creationTimestamp"));
+
         return new ReplicaSetFacts(
                 object,
                 Owners.controllerUid(object.header()),
                 object.header().terminating(),
-                annotations,
+                metadata.annotations(),
                 spec.path("replicas").asInt(1),
                 spec.path("minReadySeconds").asInt(0),
                 selector(object.key(), spec.path("selector")),
                 spec.get("template") instanceof ObjectNode template ? template : Json.object(),
-                metadata.path("generation").asLong(),
-                createdAt == null ? Instant.EPOCH : createdAt,
+                metadata.generation(),
+                metadata.creationTimestamp(),
                 tree.get("status") instanceof ObjectNode status ? status : Json.object());
     }
 

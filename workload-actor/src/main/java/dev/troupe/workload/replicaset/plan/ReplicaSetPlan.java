@@ -1,6 +1,6 @@
 package dev.troupe.workload.replicaset.plan;
 
-import dev.troupe.api.Json;
+import dev.troupe.api.view.PodView;
 import dev.troupe.workload.plan.PodDeletionOrder;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public record ReplicaSetPlan(
      * shrinks must delete them, and replacements that are lost too must not multiply.
      */
     private static void discountLost(ReplicaSetFacts set, List<PodSummary> replicas) {
-        if (Json.text(set.template().path("spec"), "nodeName").isEmpty()) {
+        if (PodView.of(set.template()).spec().nodeName().isEmpty()) {
             replicas.removeAll(replicas.stream()
                     .filter(PodSummary::nodeLost)
                     .limit(2L * set.replicas())

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,8 @@ public final class ReplicaSetStatus {
     /** The status; zero fields are omitted, as in Kubernetes, except {@code replicas}. */
     public static ObjectNode of(
             ReplicaSetFacts set, List<PodSummary> replicas, @Nullable Failure failure, Instant now) {
-        Map<String, String> templateLabels = labels(set.template());
+        Map<String, String> templateLabels =
+                Map.copyOf(ObjectMetaView.of(set.template()).labels());
         int fullyLabeled = 0;
         int ready = 0;
         int available = 0;
@@ -64,15 +65,6 @@ public final class ReplicaSetStatus {
                     .put("message", failure.message());
         }
         return conditions;
-    }
-
-    private static Map<String, String> labels(ObjectNode template) {
-        Map<String, String> labels = new HashMap<>();
-        template.path("metadata")
-                .path("labels")
-                .properties()
-                .forEach(e -> labels.put(e.getKey(), e.getValue().asText()));
-        return labels;
     }
 
     private static void putUnlessZero(ObjectNode status, String field, long value) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.Templates;
 import java.util.Map;
@@ -36,11 +37,9 @@ public final class RevisionFactory {
         ObjectNode metadata = revision.putObject("metadata")
                 .put("name", name(owner, hash))
                 .put("namespace", owner.object().key().namespace());
-        JsonNode labels = owner.template().path("metadata").path("labels");
-        metadata.set("labels", labels.isObject() ? labels.deepCopy() : Json.object());
-        Json.child(metadata, "labels").put(hashLabel, hash);
+        metadata.set("labels", ObjectMetaView.of(owner.template()).copyLabels().put(hashLabel, hash));
         // They contain the cause of the change, which "kubectl rollout history" shows.
-        JsonNode annotations = owner.object().tree().path("metadata").path("annotations");
+        ObjectNode annotations = owner.object().metadata().copyAnnotations();
         if (!annotations.isEmpty()) {
             metadata.set("annotations", annotations);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodSummary;
@@ -49,7 +50,7 @@ public final class Claims {
 
     /** The key of the claim for a template of the set and one of its pods. */
     static ResourceKey key(StatefulSetFacts set, ObjectNode template, int ordinal) {
-        String name = Json.text(template.path("metadata"), "name") + '-' + set.podName(ordinal);
+        String name = ObjectMetaView.of(template).name() + '-' + set.podName(ordinal);
         return new ResourceKey(
                 Resources.PERSISTENT_VOLUME_CLAIMS, set.object().key().namespace(), name);
     }

@@ -1,12 +1,9 @@
 package dev.troupe.workload.statefulset.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.PodStatusView;
 import java.time.Instant;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What is known about why a pod is not ready. */
 public enum PodTrouble {
@@ -19,22 +16,19 @@ public enum PodTrouble {
 
     private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");
 
-    static PodTrouble of(JsonNode pod) {
-        JsonNode ready = Conditions.find(pod, "Ready");
-        if (Json.text(ready, "status").equals("True")) {
+    static PodTrouble of(PodStatusView status) {
+        ConditionView ready = status.condition("Ready");
+        if (ready.isTrue()) {
             return NONE;
         }
-        JsonNode status = pod.path("status");
-        boolean fails = Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(list -> status.path(list).valueStream())
-                .anyMatch(container ->
-                        !STARTING.contains(container.at("/state/waiting/reason").asText()));
-        if (fails || Json.text(Conditions.find(pod, "PodScheduled"), "reason").equals("Unschedulable")) {
+        boolean fails = status.allContainerStatuses().stream()
+                .anyMatch(container -> !STARTING.contains(container.waitingReason()));
+        if (fails || status.condition("PodScheduled").reason().equals("Unschedulable")) {
             return FAILING;
         }
         // A node writes both times with the pod's first status.
-        Instant start = Timestamps.parse(Json.text(status, "startTime"));
-        Instant since = Timestamps.parse(Json.text(ready, "lastTransitionTime"));
+        Instant start = status.startTime();
+        Instant since = ready.lastTransitionTime();
         return since == null || (start != null && !since.isAfter(start)) ? NEVER_READY : NONE;
     }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.workload.statefulset.plan;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Instant;
@@ -20,8 +19,11 @@ public record StatefulPod(PodSummary pod, int ordinal, PodTrouble trouble) {
 
     /** @param set the name of the StatefulSet */
     public static StatefulPod of(StoredObject object, String set) {
-        ObjectNode tree = object.tree();
-        return new StatefulPod(PodSummary.of(object, tree), ordinal(object.key().name(), set), PodTrouble.of(tree));
+
+        return new StatefulPod(
+                PodSummary.of(object),
+                ordinal(object.key().name(), set),
+                PodTrouble.of(object.asPod().status()));
     }
 
     private static int ordinal(String name, String set) {

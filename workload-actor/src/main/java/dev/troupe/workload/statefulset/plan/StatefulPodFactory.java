@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.StopAfter;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodFactory;
@@ -52,7 +53,7 @@ public final class StatefulPodFactory {
         ArrayNode volumes = Json.array();
         Set<String> claimed = new HashSet<>();
         for (ObjectNode template : set.claimTemplates()) {
-            String name = Json.text(template.path("metadata"), "name");
+            String name = ObjectMetaView.of(template).name();
             if (claimed.add(name)) {
                 volumes.addObject()
                         .put("name", name)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.revision.plan.RevisionOwner;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public record StatefulSetFacts(
                 List.copyOf(claims),
                 Json.text(retention, "whenDeleted").equals("Delete"),
                 Json.text(retention, "whenScaled").equals("Delete"),
-                tree.path("metadata").path("generation").asLong(),
+                ObjectMetaView.of(tree).generation(),
                 tree.get("status") instanceof ObjectNode status ? status : Json.object());
     }
 

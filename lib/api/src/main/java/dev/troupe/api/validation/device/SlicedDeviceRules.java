@@ -1,6 +1,7 @@
 package dev.troupe.api.validation.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.Names;
@@ -110,7 +111,7 @@ final class SlicedDeviceRules {
             if (!set.isEmpty()) {
                 errors.invalid(
                         path,
-                        device.path("none"),
+                        MissingNode.getInstance(),
                         "`nodeName`, `nodeSelector` and `allNodes` can only be set if `perDeviceNodeSelection` is set"
                                 + " to true in the ResourceSlice spec");
             }

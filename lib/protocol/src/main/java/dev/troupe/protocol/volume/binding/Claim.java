@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import java.util.Collection;
@@ -40,7 +41,7 @@ public record Claim(
     public static Claim of(StoredObject object) {
         JsonNode tree = object.tree();
         JsonNode spec = tree.path("spec");
-        JsonNode annotations = tree.path("metadata").path("annotations");
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         Quantity request =
                 Quantity.parseOrNull(spec.at("/resources/requests/storage").asText());
         return new Claim(
@@ -52,8 +53,8 @@ public record Claim(
                 Json.text(spec, "volumeAttributesClassName"),
                 spec.path("selector").isObject() ? LabelSelector.of(spec.path("selector")) : null,
                 Json.text(spec, "volumeName"),
-                annotations.has(VolumeAnnotations.BIND_COMPLETED),
-                Json.text(annotations, VolumeAnnotations.SELECTED_NODE),
+                metadata.annotations().containsKey(VolumeAnnotations.BIND_COMPLETED),
+                metadata.annotation(VolumeAnnotations.SELECTED_NODE),
                 Json.text(tree.path("status"), "phase"));
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.protocol.volume.binding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,19 +39,18 @@ public record StorageClass(
 
     public static StorageClass of(StoredObject object) {
         JsonNode tree = object.tree();
-        JsonNode annotations = tree.path("metadata").path("annotations");
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         return new StorageClass(
                 object.key().name(),
                 Json.text(tree, "provisioner"),
                 parameters(tree.path("parameters")),
                 Json.text(tree, "volumeBindingMode").equals("WaitForFirstConsumer"),
                 tree.path("allowVolumeExpansion").asBoolean(),
-                IS_DEFAULT.stream()
-                        .anyMatch(name -> Json.text(annotations, name).equals("true")),
+                IS_DEFAULT.stream().anyMatch(name -> metadata.annotation(name).equals("true")),
                 Json.text(tree, "reclaimPolicy"),
                 Json.texts(tree.path("mountOptions")),
                 topologies(tree.path("allowedTopologies")),
-                Json.text(tree.path("metadata"), "creationTimestamp"));
+                metadata.creationTimestampText());
     }
 
     private static Map<String, String> parameters(JsonNode object) {

@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.NodeSelectorTerm;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import java.util.List;
@@ -45,7 +46,7 @@ public record Volume(
     public static Volume of(StoredObject object) {
         JsonNode tree = object.tree();
         JsonNode spec = tree.path("spec");
-        JsonNode annotations = tree.path("metadata").path("annotations");
+        ObjectMetaView metadata = ObjectMetaView.of(tree);
         JsonNode claim = spec.path("claimRef");
         JsonNode required = spec.path("nodeAffinity").path("required");
         Quantity capacity = Quantity.parseOrNull(spec.at("/capacity/storage").asText());
@@ -60,10 +61,10 @@ public record Volume(
                         ? new ClaimReference(
                                 Json.text(claim, "namespace"), Json.text(claim, "name"), Json.text(claim, "uid"))
                         : null,
-                annotations.has(VolumeAnnotations.BOUND_BY_CONTROLLER),
+                metadata.annotations().containsKey(VolumeAnnotations.BOUND_BY_CONTROLLER),
                 required.isObject() ? NodeSelectorTerm.listOf(required.path("nodeSelectorTerms")) : null,
                 Json.text(spec, "persistentVolumeReclaimPolicy"),
-                Json.text(annotations, VolumeAnnotations.PROVISIONED_BY),
+                metadata.annotation(VolumeAnnotations.PROVISIONED_BY),
                 Json.text(spec.path("csi"), "driver"),
                 Json.text(tree.path("status"), "phase"));
     }

@@ -1,0 +1,56 @@
+package dev.troupe.api.view;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The status of a container or an init container. */
+public final class ContainerStatusView {
+    private final JsonNode tree;
+
+    ContainerStatusView(JsonNode tree) {
+        this.tree = tree;
+    }
+
+    public String name() {
+        return Json.text(tree, "name");
+    }
+
+    public int restartCount() {
+        return tree.path("restartCount").asInt();
+    }
+
+    /** Of {@code state.waiting}. */
+    public String waitingReason() {
+        return Json.text(tree.path("state").path("waiting"), "reason");
+    }
+
+    /** Of {@code state.terminated}. */
+    public int exitCode() {
+        return terminated().path("exitCode").asInt();
+    }
+
+    /** Of {@code state.terminated}. */
+    public @Nullable Instant finishedAt() {
+        return ViewFields.time(terminated().path("finishedAt"));
+    }
+
+    /** Of {@code state.terminated}. */
+    public String terminationMessage() {
+        return Json.text(terminated(), "message");
+    }
+
+    private JsonNode terminated() {
+        return tree.path("state").path("terminated");
+    }
+
+    /** The resources with which the container runs. */
+    public ResourceRequirementsView resources() {
+        return new ResourceRequirementsView(tree.path("resources"));
+    }
+
+    public ResourceListView allocatedResources() {
+        return new ResourceListView(tree.path("allocatedResources"));
+    }
+}

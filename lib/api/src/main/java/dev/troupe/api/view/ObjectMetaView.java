@@ -1,0 +1,97 @@
+package dev.troupe.api.view;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The metadata of an object of any kind, or of a template. */
+public final class ObjectMetaView {
+    private final JsonNode tree;
+
+    ObjectMetaView(JsonNode tree) {
+        this.tree = tree;
+    }
+
+    /** @param object the whole object, not its field {@code metadata} */
+    public static ObjectMetaView of(JsonNode object) {
+        return new ObjectMetaView(object.path("metadata"));
+    }
+
+    public String name() {
+        return Json.text(tree, "name");
+    }
+
+    public String namespace() {
+        return Json.text(tree, "namespace");
+    }
+
+    public String uid() {
+        return Json.text(tree, "uid");
+    }
+
+    /** Empty in the view of a stored object, which has its revision beside its text. */
+    public String resourceVersion() {
+        return Json.text(tree, "resourceVersion");
+    }
+
+    public long generation() {
+        return tree.path("generation").asLong();
+    }
+
+    /** The epoch for an object that is not created yet. */
+    public Instant creationTimestamp() {
+        return Objects.requireNonNullElse(ViewFields.time(tree.path("creationTimestamp")), Instant.EPOCH);
+    }
+
+    /** RFC 3339 in UTC. These strings sort as their times do, so an order by age needs no parsing. */
+    public String creationTimestampText() {
+        return Json.text(tree, "creationTimestamp");
+    }
+
+    public @Nullable Instant deletionTimestamp() {
+        return ViewFields.time(tree.path("deletionTimestamp"));
+    }
+
+    /** Whether the object has a {@link #deletionTimestamp}. */
+    public boolean isTerminating() {
+        return tree.hasNonNull("deletionTimestamp");
+    }
+
+    public long deletionGracePeriodSeconds() {
+        return tree.path("deletionGracePeriodSeconds").asLong();
+    }
+
+    public Map<String, String> labels() {
+        return ViewFields.strings(tree.path("labels"));
+    }
+
+    public Map<String, String> annotations() {
+        return ViewFields.strings(tree.path("annotations"));
+    }
+
+    /** The value of one annotation; empty without it. */
+    public String annotation(String key) {
+        return Json.text(tree.path("annotations"), key);
+    }
+
+    public List<String> finalizers() {
+        return ViewFields.list(tree.path("finalizers"), JsonNode::asText);
+    }
+
+    public List<OwnerReferenceView> ownerReferences() {
+        return ViewFields.list(tree.path("ownerReferences"), OwnerReferenceView::new);
+    }
+
+    public ObjectNode copyLabels() {
+        return ViewFields.copyObject(tree.path("labels"));
+    }
+
+    public ObjectNode copyAnnotations() {
+        return ViewFields.copyObject(tree.path("annotations"));
+    }
+}
