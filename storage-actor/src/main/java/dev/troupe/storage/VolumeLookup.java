@@ -117,7 +117,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
     public void expanding(JsonNode claim, String state, String error) {
         ObjectNode patch = Json.object();
         patch.putObject("metadata")
-                .put("resourceVersion", claim.at("/metadata/resourceVersion").asText());
+                .put("resourceVersion", ObjectMetaView.of(claim).resourceVersion());
         ObjectNode status = patch.putObject("status");
         status.putObject("allocatedResourceStatuses").put("storage", state);
         if (!error.isEmpty()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -278,8 +279,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         String error = tree.at("/status/attachError/message").asText();
         if (error.isEmpty()) {
             Instant now = context.clock().instant();
-            Instant end = Instant.parse(tree.at("/metadata/creationTimestamp").asText())
-                    .plus(PATIENCE);
+            Instant end = ObjectMetaView.of(tree).creationTimestamp().plus(PATIENCE);
             if (now.isBefore(end)) {
                 return ReconcileResult.again(DurationLimits.delay(now, end));
             }
