@@ -126,6 +126,8 @@ is_built() {
 build() {
   local module=${1:-cli}
   is_built "$module" || one_at_a_time compile "$module"
+  [ "${TROUPE_BUILD:-}" != no ] || compgen -G "$program/cli-*.jar" >/dev/null ||
+    die "this checkout has no build, and TROUPE_BUILD=no forbids one. Run $root/troupe status once without it."
 }
 
 # Prevents two commands from building the same checkout at the same time.

@@ -57,6 +57,7 @@ final class EntityRequest {
     private final ExecutedWrites executed;
     private final AtomicInteger messages = new AtomicInteger();
     private volatile @Nullable Cancellable next;
+    private volatile boolean wasUnsure;
 
     /**
      * @param request null for a read
@@ -138,7 +139,8 @@ final class EntityRequest {
         }
         if (failure != null) {
             result.completeExceptionally(unanswered(failure));
-        } else if (reply instanceof ObjectCommand.Unsure && mayWaitForLease()) {
+        } else if (reply instanceof ObjectCommand.Unsure && mayAskAgain()) {
+            wasUnsure = true;
             sendAfter(PAUSE);
         } else {
             if (reply instanceof ObjectCommand.Answered && messages.compareAndSet(1, NO_FURTHER_MESSAGE)) {
@@ -148,9 +150,10 @@ final class EntityRequest {
         }
     }
 
-    private boolean mayWaitForLease() {
+    /** At least once, because an entity that is about to stop gives the same answer. */
+    private boolean mayAskAgain() {
         Instant then = clock.instant().plus(PAUSE);
-        return then.isBefore(began.plus(LEASE_TIMEOUT)) && then.isBefore(deadline);
+        return (!wasUnsure || then.isBefore(began.plus(LEASE_TIMEOUT))) && then.isBefore(deadline);
     }
 
     private static ApiException unanswered(Throwable failure) {

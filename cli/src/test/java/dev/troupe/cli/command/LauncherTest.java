@@ -219,6 +219,16 @@ class LauncherTest {
         assertThat(checkout.resolve("cli")).doesNotExist();
     }
 
+    @Test
+    void saysThatThereIsNoBuildIfItMayNotMakeOne() throws Exception {
+        FileTrees.delete(checkout.resolve("cli"));
+
+        Result status = troupe(Map.of(), "status");
+
+        assertThat(status.exitCode()).isEqualTo(1);
+        assertThat(status.err()).contains("this checkout has no build, and TROUPE_BUILD=no forbids one");
+    }
+
     /** Calls the shell's functions after a build by Maven. */
     private Result afterBuild(String commands) throws Exception {
         Files.createDirectories(checkout.resolve("cli/target/lib"));

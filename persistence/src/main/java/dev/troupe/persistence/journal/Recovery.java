@@ -92,9 +92,9 @@ public final class Recovery {
         return find(persistenceId);
     }
 
-    /** The first step of a recovery: as {@link #lastRow}, but empty at once after {@link #assumeNew}. */
+    /** The first step of a recovery: as {@link #lastRow}, but empty at once after {@link #assumeNew}, if its reasons still hold. */
     public CompletionStage<Optional<CommittedRow>> snapshotRow(String persistenceId) {
-        CompletionStage<Optional<CommittedRow>> last = assumed.remove(persistenceId)
+        CompletionStage<Optional<CommittedRow>> last = assumed.remove(persistenceId) && isProbablyNew(persistenceId)
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : lastRow(persistenceId);
         return last.thenApply(row -> {
@@ -120,15 +120,19 @@ public final class Recovery {
      * there is none. Returns whether it will.
      */
     public boolean assumeNew(String persistenceId) {
-        boolean probablyNew = lastRows.find(persistenceId) == null
-                && !writing.containsKey(persistenceId)
-                && !doubtful.contains(persistenceId)
-                && !guessed.contains(persistenceId)
-                && informed.getAsBoolean();
+        boolean probablyNew = isProbablyNew(persistenceId);
         if (probablyNew) {
             assumed.add(persistenceId);
         }
         return probablyNew;
+    }
+
+    private boolean isProbablyNew(String persistenceId) {
+        return lastRows.find(persistenceId) == null
+                && !writing.containsKey(persistenceId)
+                && !doubtful.contains(persistenceId)
+                && !guessed.contains(persistenceId)
+                && informed.getAsBoolean();
     }
 
     private CompletionStage<Optional<CommittedRow>> find(String id) {

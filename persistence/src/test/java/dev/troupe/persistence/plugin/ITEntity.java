@@ -89,6 +89,18 @@ class ITEntity {
         assertThat(node.get(KEY).revision()).isEqualTo(4);
     }
 
+    /** As when a shard is stopped by force before its entity recovers. */
+    @Test
+    void anAssumptionThatNoRecoveryHasUsedDoesNotHideALaterObject() {
+        await().until(() -> node.persistence().journal().assumeNew(KEY.path()));
+        try (TestNode other = start()) {
+            other.put(KEY, "elsewhere");
+        }
+        assertThat(node.feed().await(1)).succeedsWithin(TIMEOUT);
+
+        assertThat(node.get(KEY).revision()).isEqualTo(1);
+    }
+
     @Test
     void aWriteThatTheDatabaseNeverAcceptsIsAnInternalErrorWithItsCause() throws SQLException {
         node.put(KEY, "one");
