@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.node.remote.CertificateRenewal;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.node.remote.ControlPlaneClient;
 import dev.troupe.node.remote.WorkerLease;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;
+import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.testkit.ManualClock;
 import java.io.IOException;
@@ -109,7 +111,7 @@ class CertificateYearTest {
                         String url = "https://" + address + "/api/v1/nodes/c3/proxy/healthz";
                         assertAnswers(control, kubeconfig, url, when);
                     }
-                    if (renewal.look(clock.instant()).join()) {
+                    if (renewal.renewIfDue(clock.instant()).join()) {
                         renewed++;
                         // The first message arrives on the old connection, which a new one then replaces.
                         hears(control, plane, "old-" + step);

@@ -21,6 +21,7 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.SigningRequest;
+import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;

@@ -5,6 +5,7 @@ import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.AccountTokens;
 import dev.troupe.authentication.BootstrapTokens;
 import dev.troupe.authentication.Tokens;
+import dev.troupe.authentication.oidc.AuthenticationFile;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.node.server.KubeletReviews;
 import dev.troupe.persistence.encryption.DerivedCipher;
@@ -42,6 +43,13 @@ record AccessControl(
                 new BootstrapTokens(feed, clock, issuer(config))
                         .or(new AccountTokens(accounts.verifier()))
                         .or(users));
+    }
+
+    /** The users of the file in the settings, if any. */
+    static Tokens users(Config config, InstantSource clock) {
+        Config api = config.getConfig("troupe.api");
+        return AuthenticationFile.of(
+                api.getString("authentication-config"), api.getString("service-account-issuer"), clock);
     }
 
     /** Applies the API's tokens and roles to the node's own endpoint. */

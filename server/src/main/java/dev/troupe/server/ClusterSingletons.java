@@ -18,7 +18,6 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
-import dev.troupe.resource.ObjectSharding;
 import dev.troupe.resource.custom.DefinitionController;
 import dev.troupe.resource.event.EventExpiry;
 import dev.troupe.resource.flowcontrol.FlowSchemaController;
@@ -91,15 +90,11 @@ final class ClusterSingletons {
     }
 
     /** Starts the services, which run on the oldest control node; this node must be a member. */
-    static ClusterSingletons start(
-            ActorSystem<?> system,
-            Config config,
-            ObjectSharding objects,
-            Controller.Context parts,
-            Kinds kinds,
-            QuotaCharges quotas,
-            AccessControl control,
-            Pki pki) {
+    static ClusterSingletons start(ActorSystem<?> system, Config config, ObjectLayer layer, Pki pki) {
+        Controller.Context parts = layer.controllers();
+        Kinds kinds = layer.kinds();
+        AccessControl control = layer.access();
+        QuotaCharges quotas = layer.quotas();
         ChangeFeed feed = parts.feed();
         EventRecorder events = parts.events();
         InstantSource clock = parts.clock();
@@ -129,7 +124,9 @@ final class ClusterSingletons {
         quotas.connect(started.once(
                 "resource-quota", QuotaLedger.create(parts, kinds, () -> started.lastCharge(quotas, clock))));
         started.once("event-expiry", EventExpiry.create(parts));
-        started.once("controller-activator", ControllerActivator.create(objects, feed, KindRegistry.controlled(kinds)));
+        started.once(
+                "controller-activator",
+                ControllerActivator.create(layer.entities(), feed, KindRegistry.controlled(kinds)));
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         started.once("endpoints-controller", EndpointsController.create(config.getInt("troupe.api.port"), parts));
         started.once("ingress-status-controller", IngressStatusController.create(parts));

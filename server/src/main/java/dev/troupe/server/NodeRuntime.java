@@ -12,6 +12,7 @@ import dev.troupe.node.NodeAgent;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
 import dev.troupe.node.PortCondition;
+import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
@@ -201,7 +202,7 @@ final class NodeRuntime {
                         () -> blocking.execute(() -> meter.measure(feed, clock.instant())),
                         system.executionContext());
         MailboxMetrics.follow(system);
-        ShutdownSocket.listenUnderSystemd(node, () -> {
+        ShutdownSocket.listenUnderSystemd(node.run(), () -> {
             CompletableFuture<Void> done = new CompletableFuture<>();
             agent.tell(new NodeAgentSupervisor.ShutDown(done));
             return done;

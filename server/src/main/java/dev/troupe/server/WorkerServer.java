@@ -7,6 +7,7 @@ import dev.troupe.cluster.membership.Watchdog;
 import dev.troupe.controller.CountingClient;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.node.remote.CertificateRenewal;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.node.remote.ControlPlaneClient;
 import dev.troupe.node.remote.RemoteFeed;
@@ -14,6 +15,7 @@ import dev.troupe.node.remote.WorkerLease;
 import dev.troupe.node.server.KubeletServer;
 import dev.troupe.node.server.RemoteReviews;
 import dev.troupe.pki.Identity;
+import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.resource.event.ObjectEventRecorder;
 import dev.troupe.server.settings.NodeConfig;
@@ -91,7 +93,7 @@ public final class WorkerServer {
         KubeletServer endpoint =
                 nodeRuntime.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
         stopWith(system, endpoint, renewals, control);
-        new CertificateRenewal(node.name(), certificates, authority, control).keep(system, clock);
+        new CertificateRenewal(node.name(), certificates, authority, control).start(system, clock);
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
         NodeAgentHandle agent = StartStep.run(() ->
                 nodeRuntime.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));

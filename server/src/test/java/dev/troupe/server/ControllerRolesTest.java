@@ -10,6 +10,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.certificates.CertificateSigner;
+import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.rbac.ComponentAuthorizer;
@@ -150,7 +151,7 @@ class ControllerRolesTest {
         ROLES.forEach((controller, own) -> assertThat(roles).as(controller).containsAll(own));
     }
 
-    /** As {@link NodeServer}: controllers run before the first node has written the roles. */
+    /** As {@link ControlNodeStart}: controllers run before the first node has written the roles. */
     @Test
     void controllersWorkBeforeAndAfterTheRolesExist() {
         ComponentAuthorizer access = new ComponentAuthorizer(new RbacIndex(cluster), cluster, clock);
@@ -160,7 +161,11 @@ class ControllerRolesTest {
                 .isPresent());
         assertThat(cluster.committed(Resources.CLUSTER_ROLES)).isEmpty();
 
-        DefaultObjects.create(cluster, cluster, ServiceNetworkConfig.from(ConfigFactory.load()), clock)
+        DefaultObjects.create(
+                        cluster,
+                        cluster,
+                        ServiceNetworkConfig.from(ConfigFactory.load()).defaultAddresses(),
+                        clock)
                 .toCompletableFuture()
                 .join();
         access.rolesExist();

@@ -5,13 +5,14 @@ import dev.troupe.api.Failures;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.node.ContainerShutdown;
 import dev.troupe.node.NodeAgentSettings;
+import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.server.ShutdownSocket;
-import dev.troupe.server.dns.StandInProcess;
+import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.dns.StandInProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,12 +58,13 @@ public final class NodeShutdownCommand implements Callable<Integer> {
         }
         Config config = NodeFile.settings(file);
         NodeAgentSettings settings = NodeAgentSettings.of(config.getConfig("troupe.node"));
+        Path run = NodeConfig.from(config).run();
         Duration limit = ContainerShutdown.longest(settings);
         extendTimeout(limit.plus(AFTER_PODS));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         if (pods) {
             Future<?> stopped = threads.submit(() -> {
-                ShutdownSocket.request(config);
+                ShutdownSocket.request(run);
                 return null;
             });
             await(stopped, limit, "the node has not stopped its pods");
@@ -70,7 +72,7 @@ public final class NodeShutdownCommand implements Callable<Integer> {
         }
         try {
             stopContainers(config, settings, threads);
-            StandInProcess.of(config).end();
+            new StandInProcess(run).end();
         } finally {
             EmbeddedPostgres.stopRunning(Path.of(config.getString("troupe.persistence.embedded.directory")));
         }

@@ -2,11 +2,11 @@ package dev.troupe.cli.command;
 
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.ProcessExit;
-import dev.troupe.server.dns.DnsSettings;
-import dev.troupe.server.dns.StandInProcess;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.dns.DnsServer;
+import dev.troupe.service.dns.DnsSettings;
+import dev.troupe.service.dns.StandInProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.server.network.MachineNetwork;
+import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

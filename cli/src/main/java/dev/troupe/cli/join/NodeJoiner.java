@@ -11,7 +11,7 @@ import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.server.network.MachineNetwork;
+import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

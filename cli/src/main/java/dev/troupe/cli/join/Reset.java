@@ -2,16 +2,16 @@ package dev.troupe.cli.join;
 
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.KubeletLink;
+import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.server.ShutdownSocket;
-import dev.troupe.server.dns.StandInProcess;
 import dev.troupe.server.network.HostNetwork;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.server.dns.StandInProcess;
+import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

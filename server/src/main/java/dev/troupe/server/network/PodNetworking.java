@@ -9,11 +9,10 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.server.dns.DnsSettings;
-import dev.troupe.server.dns.NodeDns;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.EndpointDrainTracker;
+import dev.troupe.service.FirewallExceptionKeeper;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.Omissions;
 import dev.troupe.service.Reachability;
@@ -32,6 +31,8 @@ import dev.troupe.service.adapter.RouteLocalnet;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
+import dev.troupe.service.dns.DnsSettings;
+import dev.troupe.service.dns.NodeDns;
 import dev.troupe.service.loadbalancer.LoadBalancerAnnouncer;
 import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.FirewallExceptions;
@@ -42,6 +43,7 @@ import dev.troupe.service.port.PacketFilter;
 import dev.troupe.vxlan.Overlay;
 import dev.troupe.vxlan.OverlaySettings;
 import dev.troupe.vxlan.adapter.LinuxPodNetwork;
+import dev.troupe.vxlan.adapter.MachineNetwork;
 import dev.troupe.vxlan.adapter.NetlinkMonitor;
 import dev.troupe.vxlan.adapter.VtepFactory;
 import dev.troupe.vxlan.plan.PeerClaim;
@@ -51,6 +53,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -216,7 +219,8 @@ public record PodNetworking(
         }
         boolean loopback = system.settings().config().getBoolean("troupe.services.loopback-dns");
         DnsSettings settings = new DnsSettings(agent.clusterDomain(), dnsAddress, agent.resolvConf(), loopback);
-        ClusterDns dns = NodeDns.start(system, settings, taken);
+        Path run = NodeConfig.from(system.settings().config()).run();
+        ClusterDns dns = NodeDns.start(system, settings, run, taken);
         DnsFailoverScript failover = new DnsFailoverScript(
                 IpAddress.parseV4(dnsAddress), vtep.device(), vtep.subnet().base());
         OtherMachines others = OtherMachines.start(system, failover, dns, vtep.forwarder(), reachability, blocking);
@@ -225,7 +229,7 @@ public record PodNetworking(
         ServiceProxy.Parts parts =
                 new ServiceProxy.Parts(node, packets, dns, health, rotation, omissions, reachability, feed, blocking);
         system.systemActorOf(ServiceProxy.create(parts), "service-proxy", Props.empty());
-        PodPassage.keepOpen(system, FirewallExceptions.ofPods(bridge, pods.toString(), dnsAddress), blocking);
+        FirewallExceptionKeeper.start(system, FirewallExceptions.ofPods(bridge, pods.toString(), dnsAddress), blocking);
         startAnnouncer(system, feed, blocking);
     }
 

@@ -3,6 +3,7 @@ package dev.troupe.server.settings;
 import com.typesafe.config.Config;
 import dev.troupe.api.AddressRange;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.resource.plan.Allocator;
 import dev.troupe.service.allocator.ClusterIpRange;
@@ -36,6 +37,11 @@ public record ServiceNetworkConfig(ClusterIpRange clusterIps, NodePortRange node
     /** The address of the cluster's DNS, on every node. */
     public String dnsAddress() {
         return clusterIps.address(DNS);
+    }
+
+    /** The addresses of the Services that every cluster has. */
+    public DefaultObjects.ServiceAddresses defaultAddresses() {
+        return new DefaultObjects.ServiceAddresses(clusterIps.toString(), apiAddress(), dnsAddress());
     }
 
     /** The ranges from which no pool may assign addresses to load balancers. */

@@ -1,13 +1,13 @@
-package dev.troupe.server.dns;
+package dev.troupe.service.dns;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.process.Installation;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.dns.ClusterDns;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -51,10 +51,11 @@ public final class NodeDns {
     /**
      * Starts to serve: at once, or with all names if a stand-in serves meanwhile.
      *
+     * @param run the node's folder of files that do not survive a reboot
      * @return to be given the Services
      */
-    public static ClusterDns start(ActorSystem<?> system, DnsSettings settings, TakenPorts taken) {
-        NodeDns node = new NodeDns(settings, StandInProcess.of(system.settings().config()));
+    public static ClusterDns start(ActorSystem<?> system, DnsSettings settings, Path run, TakenPorts taken) {
+        NodeDns node = new NodeDns(settings, new StandInProcess(run));
         if (node.standIn.running().isPresent()) {
             node.dns
                     .completion()

@@ -1,8 +1,6 @@
-package dev.troupe.server;
+package dev.troupe.node;
 
-import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
-import dev.troupe.server.settings.NodeConfig;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -30,12 +28,16 @@ public final class ShutdownSocket {
 
     private ShutdownSocket() {}
 
-    /** Listens for as long as the JVM runs, if systemd has started it: nobody else would ask. */
-    static void listenUnderSystemd(NodeConfig node, Supplier<CompletionStage<Void>> stopPods) {
+    /**
+     * Listens for as long as the JVM runs, if systemd has started it: nobody else would ask.
+     *
+     * @param run the node's folder for sockets
+     */
+    public static void listenUnderSystemd(Path run, Supplier<CompletionStage<Void>> stopPods) {
         if (System.getenv("NOTIFY_SOCKET") == null) {
             return;
         }
-        Path socket = node.run().resolve(NAME);
+        Path socket = run.resolve(NAME);
         try {
             Files.deleteIfExists(socket); // of an earlier JVM
             ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -66,11 +68,11 @@ public final class ShutdownSocket {
     /**
      * Asks the node to stop its pods. Blocks until it has done so or has ended, or until the thread is interrupted.
      *
-     * @param config the node's whole configuration
+     * @param run the node's folder for sockets
      * @throws IOException if the node does not listen
      */
-    public static void request(Config config) throws IOException {
-        Path socket = NodeConfig.from(config).run().resolve(NAME);
+    public static void request(Path run) throws IOException {
+        Path socket = run.resolve(NAME);
         try (SocketChannel node = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             node.write(ByteBuffer.wrap(new byte[] {REQUEST}));
             node.read(ByteBuffer.allocate(1));

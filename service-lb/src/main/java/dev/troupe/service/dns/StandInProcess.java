@@ -1,6 +1,5 @@
-package dev.troupe.server.dns;
+package dev.troupe.service.dns;
 
-import com.typesafe.config.Config;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Installation;
@@ -31,12 +30,6 @@ public final class StandInProcess {
     /** @param run the node's folder of files that do not survive a reboot */
     public StandInProcess(Path run) {
         this.folder = run.resolve(FOLDER);
-    }
-
-    /** That of the node with this configuration. */
-    public static StandInProcess of(Config config) {
-        Path run = Path.of(config.getString("troupe.cluster.watchdog.pipe")).getParent();
-        return new StandInProcess(run == null ? Path.of(config.getString("troupe.machine.data")) : run);
     }
 
     /** The cluster's records. The stand-in ends when this file is deleted. */

@@ -1,4 +1,4 @@
-package dev.troupe.server;
+package dev.troupe.cluster.bootstrap;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,7 +18,6 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.rbac.DefaultRoles;
-import dev.troupe.server.settings.ServiceNetworkConfig;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The objects that every cluster has from its first start: namespaces, the range of Services' addresses, the Services
  * for the API and for DNS, a class for Ingresses, one for volumes, and the system's priority classes.
  */
-final class DefaultObjects {
+public final class DefaultObjects {
     private static final List<String> NAMESPACES = List.of("default", "kube-system", "kube-public", "kube-node-lease");
 
     private static final int HTTPS = 443;
@@ -39,18 +38,25 @@ final class DefaultObjects {
 
     private DefaultObjects() {}
 
+    /**
+     * The cluster IPs of the default Services.
+     *
+     * @param range of all cluster IPs, in CIDR notation
+     */
+    public record ServiceAddresses(String range, String api, String dns) {}
+
     /** Creates missing objects. After a failure it can be called again. */
-    static CompletionStage<Void> create(
-            ObjectClient objects, ChangeFeed feed, ServiceNetworkConfig ranges, InstantSource clock) {
+    public static CompletionStage<Void> create(
+            ObjectClient objects, ChangeFeed feed, ServiceAddresses addresses, InstantSource clock) {
         return namespaces(objects, feed, clock)
                 .thenCompose(made -> write(
                         objects,
                         feed,
                         ResourceKey.clusterScoped(Resources.SERVICE_CIDRS, ServiceCidrs.DEFAULT),
-                        serviceRange(ranges),
+                        serviceRange(addresses),
                         clock))
-                .thenCompose(made -> write(objects, feed, api(ranges), clock))
-                .thenCompose(made -> write(objects, feed, dns(ranges), clock))
+                .thenCompose(made -> write(objects, feed, api(addresses), clock))
+                .thenCompose(made -> write(objects, feed, dns(addresses), clock))
                 .thenCompose(made -> write(
                         objects,
                         feed,
@@ -143,16 +149,16 @@ final class DefaultObjects {
                 : CompletableFuture.failedFuture(Failures.cause(failure));
     }
 
-    private static ObjectNode serviceRange(ServiceNetworkConfig ranges) {
+    private static ObjectNode serviceRange(ServiceAddresses addresses) {
         ObjectNode range =
                 Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "ServiceCIDR");
         range.putObject("metadata").put("name", ServiceCidrs.DEFAULT);
-        range.putObject("spec").putArray("cidrs").add(ranges.clusterIps().toString());
+        range.putObject("spec").putArray("cidrs").add(addresses.range());
         return range;
     }
 
-    private static ObjectNode api(ServiceNetworkConfig ranges) {
-        ObjectNode service = service("default", "kubernetes", ranges.apiAddress());
+    private static ObjectNode api(ServiceAddresses addresses) {
+        ObjectNode service = service("default", "kubernetes", addresses.api());
         Json.child(Json.child(service, "metadata"), "labels")
                 .put("component", "apiserver")
                 .put("provider", "kubernetes");
@@ -161,8 +167,8 @@ final class DefaultObjects {
     }
 
     /** Every node answers at this address itself, so the Service has no pods. */
-    private static ObjectNode dns(ServiceNetworkConfig ranges) {
-        ObjectNode service = service("kube-system", "kube-dns", ranges.dnsAddress());
+    private static ObjectNode dns(ServiceAddresses addresses) {
+        ObjectNode service = service("kube-system", "kube-dns", addresses.dns());
         Json.child(Json.child(service, "metadata"), "labels")
                 .put("k8s-app", "kube-dns")
                 .put("kubernetes.io/cluster-service", "true");

@@ -1,4 +1,4 @@
-package dev.troupe.server.network;
+package dev.troupe.vxlan.adapter;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;

@@ -1,8 +1,6 @@
-package dev.troupe.server;
+package dev.troupe.pki;
 
 import dev.troupe.api.Failures;
-import dev.troupe.pki.Identity;
-import dev.troupe.pki.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * A worker's certificate: the newest in its folder. The first one, from joining, is {@code node.crt}; each renewal adds
  * its own pair of files, so that a crash between writing key and certificate leaves the previous pair.
  */
-final class WorkerIdentity implements Supplier<Identity> {
+public final class WorkerIdentity implements Supplier<Identity> {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerIdentity.class);
     private static final String CERTIFICATE = ".crt";
     private static final String KEY = ".key";
@@ -34,7 +32,7 @@ final class WorkerIdentity implements Supplier<Identity> {
      * @param authority the cluster's CA; certificates of others are ignored
      * @throws IOException if there is no certificate
      */
-    WorkerIdentity(Path directory, X509Certificate authority) throws IOException {
+    public WorkerIdentity(Path directory, X509Certificate authority) throws IOException {
         this.directory = directory;
         this.authority = authority;
         this.current = read();
@@ -79,7 +77,7 @@ final class WorkerIdentity implements Supplier<Identity> {
     }
 
     /** Adds a pair, which is then the newest, and removes the earlier renewed ones. */
-    void add(Identity renewed) throws IOException {
+    public void add(Identity renewed) throws IOException {
         String name = RENEWED + renewed.certificate().getSerialNumber().toString(Character.MAX_RADIX);
         Path certificate = directory.resolve(name + CERTIFICATE);
         renewed.write(certificate, keyOf(certificate));

@@ -1,4 +1,4 @@
-package dev.troupe.server.network;
+package dev.troupe.vxlan.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;

@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The settings that a node reads before it starts anything. */
-class NodeServerTest {
+class AccessControlTest {
     @TempDir
     private Path directory;
 
     @Test
     void readsTheAuthenticationConfiguration() throws Exception {
         Config none = ConfigFactory.load();
-        assertThat(NodeServer.users(none, InstantSource.system()).caller("a.b.c"))
+        assertThat(AccessControl.users(none, InstantSource.system()).caller("a.b.c"))
                 .isEmpty();
         Path file = Files.writeString(directory.resolve("users.yaml"), "kind: Pod");
         Config bad = none.withValue("troupe.api.authentication-config", ConfigValueFactory.fromAnyRef(file.toString()));
-        assertThatThrownBy(() -> NodeServer.users(bad, InstantSource.system()))
+        assertThatThrownBy(() -> AccessControl.users(bad, InstantSource.system()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("troupe.api.authentication-config: " + file)
                 .hasMessageContaining("kind: Invalid value: \"Pod\"");

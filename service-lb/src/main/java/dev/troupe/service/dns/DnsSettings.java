@@ -1,11 +1,9 @@
-package dev.troupe.server.dns;
+package dev.troupe.service.dns;
 
 import dev.troupe.service.adapter.PortHolders;
 import dev.troupe.service.adapter.PortHolders.Port;
 import dev.troupe.service.adapter.PortHolders.Protocol;
 import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.dns.ClusterDns;
-import dev.troupe.service.dns.DnsServer;
 import java.net.InetAddress;
 import java.nio.file.Path;
 

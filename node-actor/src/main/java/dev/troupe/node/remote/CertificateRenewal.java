@@ -1,12 +1,12 @@
-package dev.troupe.server;
+package dev.troupe.node.remote;
 
 import dev.troupe.api.Failures;
-import dev.troupe.node.remote.ControlPlaneClient;
 import dev.troupe.node.server.CertificateMetrics;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.RotationDeadline;
 import dev.troupe.pki.SigningRequest;
+import dev.troupe.pki.WorkerIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Renews a worker's certificate a month before it expires. New connections use the new one, and replace the old. */
-final class CertificateRenewal {
+public final class CertificateRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
+    private static final Duration FIRST_CHECK = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
 
     private final String node;
@@ -31,7 +31,8 @@ final class CertificateRenewal {
     private final ControlPlaneClient control;
 
     /** @param files the certificate and its successors */
-    CertificateRenewal(String node, WorkerIdentity files, X509Certificate authority, ControlPlaneClient control) {
+    public CertificateRenewal(
+            String node, WorkerIdentity files, X509Certificate authority, ControlPlaneClient control) {
         this.node = node;
         this.files = files;
         this.authority = authority;
@@ -39,14 +40,14 @@ final class CertificateRenewal {
     }
 
     /** Checks every hour. */
-    void keep(ActorSystem<?> system, InstantSource clock) {
+    public void start(ActorSystem<?> system, InstantSource clock) {
         system.scheduler()
                 .scheduleWithFixedDelay(
-                        FIRST_LOOK, POLL_INTERVAL, () -> look(clock.instant()), system.executionContext());
+                        FIRST_CHECK, POLL_INTERVAL, () -> renewIfDue(clock.instant()), system.executionContext());
     }
 
     /** Renews the certificate if it expires soon; returns whether it has changed. */
-    CompletableFuture<Boolean> look(Instant now) {
+    public CompletableFuture<Boolean> renewIfDue(Instant now) {
         if (!RotationDeadline.isDue(files.get().certificate(), now)) {
             return CompletableFuture.completedFuture(false);
         }

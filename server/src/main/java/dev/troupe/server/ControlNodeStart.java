@@ -1,0 +1,227 @@
+package dev.troupe.server;
+
+import com.typesafe.config.Config;
+import dev.troupe.apiserver.ApiServer;
+import dev.troupe.apiserver.ApiServerPorts;
+import dev.troupe.apiserver.ApiServerSettings;
+import dev.troupe.authentication.Tokens;
+import dev.troupe.cluster.bootstrap.DefaultObjects;
+import dev.troupe.cluster.membership.ApiVirtualIp;
+import dev.troupe.cluster.membership.ClusterFormation;
+import dev.troupe.node.server.KubeletServer;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.DataDirectory;
+import dev.troupe.pki.Pki;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.NodeLeaseService;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.time.BackOff;
+import dev.troupe.server.settings.NodeConfig;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The start of a control node, in stages. Their order matters:
+ *
+ * <ol>
+ *   <li>The constructor reads the settings, and removes what an earlier run has left.
+ *   <li>Certificates and the container runtime start in the background, each awaited where it is first needed.
+ *   <li>The actor system starts, and then the {@link ObjectLayer}.
+ *   <li>{@link #joinCluster}: with valid certificates, because the others refuse an expired one.
+ *   <li>{@link #startLocalNode}: the agent writes as a node, which needs the default roles.
+ *   <li>{@link #serveApi}: last, so that clients meet a complete node.
+ *   <li>{@link #keepRunning}: the shared address comes only to a node that serves.
+ * </ol>
+ */
+final class ControlNodeStart {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlNodeStart.class);
+
+    private final Config config;
+    private final InstantSource clock = InstantSource.system();
+    private final Tokens users;
+    private final NodeConfig node;
+
+    /** The address of the API that the control nodes share; empty for none. */
+    private final String sharedAddress;
+
+    private final NodeJoinSetup joining;
+    private final ControlCertificates certificates;
+
+    /** For a start that fails. */
+    private @Nullable ActorSystem<?> createdSystem;
+
+    /** This node as a member of the cluster. */
+    private record Member(
+            ControlCertificates.Shown certificates,
+            ClusterFormation formation,
+            NodeLeaseService leases,
+            ClusterSingletons singletons) {}
+
+    /** The parts that run this node's pods. */
+    private record LocalNode(NodeRuntime runtime, KubeletServer endpoint, NodeAgentHandle agent) {}
+
+    ControlNodeStart(Config config, SharedCertificate database) throws IOException {
+        this.config = config;
+        this.users = AccessControl.users(config, clock);
+        this.node = NodeFolders.close(config);
+        this.sharedAddress = config.getString("troupe.cluster.shared-address");
+        ApiVirtualIp.clear(sharedAddress);
+        this.joining = NodeJoinSetup.of(config, node);
+        this.certificates = ControlCertificates.of(config, node, joining, database, clock);
+    }
+
+    /** Returns when the API serves. */
+    NodeServer run() throws Exception {
+        try {
+            return runStages();
+        } catch (Exception | Error failure) {
+            if (createdSystem != null) {
+                ControlNodeStop.awaitShutdown(createdSystem);
+            }
+            throw failure;
+        }
+    }
+
+    private NodeServer runStages() throws Exception {
+        Future<ControlCertificates.Shown> shown = CompletableFuture.supplyAsync(certificates::open);
+        Future<NodeRuntime> runtime = CompletableFuture.supplyAsync(() -> NodeRuntime.start(node, config));
+        if (!Files.exists(node.pki().resolve("ca.key"))) {
+            StartStep.await(shown); // Secrets are encrypted with the CA's key
+        }
+        ActorSystem<Void> system = startActorSystem();
+        ObjectLayer layer = ObjectLayer.start(system, config, node, users, clock);
+        Member member = joinCluster(system, layer, StartStep.await(shown));
+        LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
+        ApiServer api = serveApi(system, layer, ports(layer, member, local));
+        ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.formation()::leave);
+        keepRunning(system, layer, api);
+        member.singletons().founded().thenRun(() -> reportReady(layer.feed(), local.agent()));
+        return new NodeServer(system, api.port());
+    }
+
+    /** Meanwhile creates the files of a new embedded database, which a failed start must not leave incomplete. */
+    private ActorSystem<Void> startActorSystem() throws InterruptedException, TimeoutException {
+        PersistenceSettings database = PersistenceSettings.from(config);
+        ActorSystem<Void> system;
+        Future<Void> files;
+        try (ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
+            files = background.submit(() -> {
+                if (database.isEmbedded()) {
+                    DataDirectory.prepare(database.embedded());
+                }
+                return null;
+            });
+            system = ActorSystem.create(Behaviors.empty(), "troupe", NodeLeaseSetup.withRole(config));
+            createdSystem = system;
+        }
+        StartStep.await(files);
+        return system;
+    }
+
+    /** Other nodes are admitted only when the default objects exist. */
+    private Member joinCluster(ActorSystem<Void> system, ObjectLayer layer, ControlCertificates.Shown shown)
+            throws Exception {
+        ClusterFormation formation = ClusterFormation.join(system, node.name(), layer.persistence());
+        NodeLeaseService leases = NodeLeaseSetup.start(system, config, node.name(), layer.lease(), layer.controllers());
+        ClusterSingletons singletons = ClusterSingletons.start(system, config, layer, shown.pki());
+        createDefaults(layer);
+        formation.admitOthers();
+        return new Member(shown, formation, leases, singletons);
+    }
+
+    /** Writes missing default objects and the first tokens. From then on, the roles in the database limit Troupe's own components. */
+    private void createDefaults(ObjectLayer layer) throws IOException, InterruptedException, TimeoutException {
+        DefaultObjects.ServiceAddresses addresses = joining.ranges().defaultAddresses();
+        StartStep.repeat(() -> {
+            StartStep.await(DefaultObjects.create(layer.objects(), layer.feed(), addresses, clock)
+                    .thenCompose(created -> layer.feed().catchUp())
+                    .toCompletableFuture());
+            layer.componentAuthorizer().rolesExist();
+            joining.keepFirstTokens(layer.objects(), clock);
+        });
+    }
+
+    /** What the agent of this node writes passes admission, as what workers' agents write does. */
+    private LocalNode startLocalNode(ActorSystem<?> system, ObjectLayer layer, Member member, NodeRuntime runtime)
+            throws Exception {
+        KubeletServer endpoint = runtime.startEndpoint(
+                member.certificates().link(), layer.access().reviews(node), layer.feed(), clock);
+        Controller.Context context = layer.controllers();
+        ObjectClient objects =
+                layer.componentAuthorizer().checkAs(UserInfo.node(node.name()), context.objects(), context.events());
+        NodeAgentHandle agent = StartStep.run(() ->
+                runtime.startAgent(system, objects, context.feed(), context.events(), layer.lease(), context.clock()));
+        return new LocalNode(runtime, endpoint, agent);
+    }
+
+    private ApiServerPorts ports(ObjectLayer layer, Member member, LocalNode local) throws IOException {
+        AccessControl access = layer.access();
+        Pki pki = member.certificates().pki();
+        return new ApiServerPorts(
+                layer.kinds(),
+                pki,
+                access.tokens(),
+                access.accounts().documents(),
+                layer.objects(),
+                layer.feed(),
+                access.roles(),
+                layer.hooks(),
+                layer.persistence().history(),
+                local.runtime().access(layer.feed()),
+                member.certificates().link(),
+                joining.admission(pki, layer.objects(), layer.feed(), layer.events(), clock),
+                member.leases(),
+                NodeHealthChecks.of(
+                        layer.persistence(),
+                        layer.objects(),
+                        layer.lease(),
+                        local.runtime(),
+                        local.agent(),
+                        member.singletons()),
+                access.cipher(),
+                clock);
+    }
+
+    private ApiServer serveApi(ActorSystem<?> system, ObjectLayer layer, ApiServerPorts ports)
+            throws InterruptedException, TimeoutException {
+        ApiServerSettings settings =
+                ApiServerSettings.from(config, sharedAddress.isEmpty() ? node.address() : sharedAddress);
+        ApiServer api = StartStep.await(
+                StartStep.run(() -> ApiServer.start(settings, ports)).toCompletableFuture());
+        layer.metrics().complete(api.metrics());
+        system.systemActorOf(
+                Behaviors.supervise(api.apiServiceChecks()).onFailure(BackOff.USUAL.restart()),
+                "api-service-checks",
+                Props.empty());
+        return api;
+    }
+
+    /** Renews the certificates, and competes for the shared address. */
+    private void keepRunning(ActorSystem<?> system, ObjectLayer layer, ApiServer api) {
+        certificates.keep(system, layer.feed());
+        ApiVirtualIp.start(system, sharedAddress, node.address(), layer.lease(), () -> api.drain(sharedAddress));
+    }
+
+    private void reportReady(ChangeFeed feed, NodeAgentHandle agent) {
+        LOG.info(
+                "{} serves after {} ms",
+                node.name(),
+                ManagementFactory.getRuntimeMXBean().getUptime());
+        ReadyFile.writeWhenReady(node, feed, agent);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.troupe.server;
+
+import com.typesafe.config.Config;
+import dev.troupe.admission.AdmissionChain;
+import dev.troupe.admission.AdmissionSettings;
+import dev.troupe.admission.AuditAnnotations;
+import dev.troupe.admission.dynamic.HookTable;
+import dev.troupe.admission.dynamic.TimeLimit;
+import dev.troupe.api.Kinds;
+import dev.troupe.apiserver.ApiServerSettings;
+import dev.troupe.authentication.Tokens;
+import dev.troupe.controller.CountingClient;
+import dev.troupe.persistence.Persistence;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.node.LocalNodeLease;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.rbac.ComponentAuthorizer;
+import dev.troupe.resource.ObjectSharding;
+import dev.troupe.resource.custom.CustomKinds;
+import dev.troupe.resource.event.ObjectEventRecorder;
+import dev.troupe.resource.quota.QuotaCharges;
+import dev.troupe.resource.quota.QuotaClient;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.serviceaccount.TokenRequests;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The entities of a control node, and the way of a write to them:
+ *
+ * <pre>
+ *   a controller ─► ComponentAuthorizer ─► CountingClient ─► AdmissionChain ─┐
+ *   the API server, after its own authorization and admission ───────────────┤
+ *                                                                            ▼
+ *                       ObjectEntity ◄─ ObjectSharding ◄─ TokenRequests ◄─ QuotaClient
+ * </pre>
+ *
+ * @param objects the way from {@link QuotaClient} on
+ * @param controllers the way for controllers and for this node's agent, and all else that they need
+ * @param metrics to be completed when the API server runs: through it the controllers learn what nodes have measured
+ */
+record ObjectLayer(
+        Persistence persistence,
+        Kinds kinds,
+        LocalNodeLease lease,
+        AccessControl access,
+        ObjectSharding entities,
+        QuotaCharges quotas,
+        ObjectClient objects,
+        ComponentAuthorizer componentAuthorizer,
+        EventRecorder events,
+        HookTable hooks,
+        Controller.Context controllers,
+        CompletableFuture<ResourceMetrics> metrics) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ObjectLayer.class);
+
+    /**
+     * Loads the journal and starts the shard regions.
+     *
+     * @param users the tokens that others than the cluster issue
+     */
+    static ObjectLayer start(ActorSystem<?> system, Config config, NodeConfig node, Tokens users, InstantSource clock)
+            throws IOException {
+        Persistence persistence = Persistence.get(system);
+        ChangeFeed feed = persistence.feed();
+        LOG.info("journal loaded up to revision {}", feed.head());
+        Kinds kinds = CustomKinds.with(feed);
+        LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
+        // Controllers run beside entities and write through them, so they get their context afterwards.
+        CompletableFuture<Controller.Context> context = new CompletableFuture<>();
+        CompletableFuture<ResourceMetrics> metrics = new CompletableFuture<>();
+        ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
+        AccessControl access = AccessControl.of(config, users, feed, clock);
+        ObjectSharding entities = ObjectSharding.start(
+                system,
+                kinds,
+                KindRegistry.rules(() -> ranges.desk(context::join), access.roles()),
+                KindRegistry.controllers(
+                        kinds,
+                        nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
+                        NodeLeaseSetup.defaultStopAfter(system)),
+                context::join,
+                persistence.journal(),
+                lease,
+                clock);
+
+        QuotaCharges quotas = new QuotaCharges(system, clock);
+        ObjectClient objects =
+                new QuotaClient(new TokenRequests(entities, access.accounts().issuer()), feed, kinds, quotas);
+        ComponentAuthorizer authorizer = new ComponentAuthorizer(access.roles(), feed, clock);
+        EventRecorder events =
+                new ObjectEventRecorder(authorizer.check(objects, EventRecorder.NONE), clock, node.name());
+        HookTable hooks = AdmissionChain.hooks(objects, feed, kinds, access.authorizer());
+        AdmissionSettings admission = ApiServerSettings.from(config).admission();
+        TimeLimit limit = new TimeLimit(clock, false);
+        ObjectClient admitted =
+                AdmissionChain.before(objects, feed, kinds, admission, hooks, limit, AuditAnnotations.NONE);
+        context.complete(authorizer.context(new CountingClient(admitted), events));
+        return new ObjectLayer(
+                persistence,
+                kinds,
+                lease,
+                access,
+                entities,
+                quotas,
+                objects,
+                authorizer,
+                events,
+                hooks,
+                context.join(),
+                metrics);
+    }
+
+    ChangeFeed feed() {
+        return persistence.feed();
+    }
+}
