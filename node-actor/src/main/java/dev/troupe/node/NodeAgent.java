@@ -3,12 +3,9 @@ package dev.troupe.node;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.node.plan.PodShutdown;
-import dev.troupe.node.plan.PodWorkerState;
-import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.pod.PodFolders;
-import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.pod.PodReport;
 import dev.troupe.node.pod.PodWorker;
 import dev.troupe.node.port.ContainerRuntime;
@@ -18,20 +15,17 @@ import dev.troupe.node.port.RuntimeVersion;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
-import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.pod.PodObjectReferences;
 import dev.troupe.protocol.trace.TraceSpan;
 import dev.troupe.protocol.trace.Tracing;
 import dev.troupe.protocol.volume.VolumeManager;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,12 +41,48 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Troupe's kubelet: registers this node, runs the pods that are bound to it, and removes the remains of pods that the
- * API does not know. It only routes messages; each pod's {@link PodWorker} decides and acts.
+ * API does not know. The agent starts its children and receives the news; {@link PodRouter} finds the pod that they
+ * concern, and that pod's {@link PodWorker} decides and acts.
+ *
+ * <h2>States</h2>
+ *
+ * <pre>
+ *   STARTING        waits until the feed has caught up and the runtime has listed its containers; tries again and again
+ *      │ Inventory
+ *      ▼
+ *   SYNCING         starts its children, notes what the machine has of pods, and gives each pod of the API a worker
+ *      │ Synced
+ *      ▼
+ *   RUNNING         removes orphans; follows the feed and the runtime's exits, and lists the runtime at intervals
+ *      │ ShutDown
+ *      ▼
+ *   SHUTTING DOWN   as before, but {@link NodeShutdown} stops the pods, and new workers start nothing
+ * </pre>
+ *
+ * The order protects running pods. Containers outlive the JVM, so a new agent meets pods that it has never heard of. It
+ * may take one for an orphan only when it knows <em>all</em> pods that the API has for this node, at a revision that is
+ * not older than the agent. So it stays in STARTING while the control plane is away, and removes no orphan before
+ * RUNNING. Until then its health check fails, and a ShutDown just stops it: {@link ContainerShutdown} then ends the
+ * containers.
+ *
+ * <h2>How a pod gets its worker</h2>
+ *
+ * <pre>
+ *   in the API   on the machine
+ *   yes          no               admitted or rejected, by the node's resources and conditions
+ *   yes          yes              adopted without a check, since it may be running
+ *   no           yes              an orphan: stopped and removed
+ * </pre>
+ *
+ * A failed worker is replaced after a pause. Meanwhile its pod keeps running and is no orphan ({@link PodWorkers}). A
+ * failed agent is replaced by {@link NodeAgentSupervisor}, and the new one begins at STARTING.
  */
 public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(NodeAgent.class), "node-agent");
     private static final Duration START_RETRY = Duration.ofMillis(500);
 
     private final Parts parts;
@@ -61,12 +91,14 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private final Machine machine;
     private final AllocatedPods admitted;
     private final PodIndex index = new PodIndex();
-    private final Map<String, Set<String>> lastSeen = new HashMap<>();
     private final AgentSubscriptions subscriptions;
-    private Set<String> leftovers = Set.of();
-    private @Nullable NodeAgentDependencies services;
-    private @Nullable ActorRef<NodeRegistration.Command> registration;
-    private boolean synced;
+
+    /** Null while the agent is STARTING. */
+    private @Nullable Started started;
+
+    /** What exists from SYNCING on. */
+    private record Started(
+            NodeAgentDependencies dependencies, ActorRef<NodeRegistration.Command> registration, PodRouter pods) {}
 
     /**
      * The dependencies of an agent.
@@ -119,7 +151,9 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     private record Relist() implements Command {}
 
-    private record Relisted(@Nullable RuntimeListing listing) implements Command {}
+    private record Relisted(RuntimeListing listing) implements Command {}
+
+    private record RelistFailed(Throwable cause) implements Command {}
 
     private record FromWorker(PodReport report) implements Command {}
 
@@ -145,7 +179,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Command.class, this::on)
-                .onSignal(ChildFailed.class, this::failed)
+                .onSignal(ChildFailed.class, this::workerFailed)
                 .onSignal(Terminated.class, ended -> this)
                 .onSignal(PostStop.class, signal -> {
                     subscriptions.close();
@@ -156,42 +190,30 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Ping ping -> ping.replyTo().tell(synced ? "" : "the node agent has not found its pods yet");
-            case ShutDown(var done) -> {
-                if (!shutDown(done)) {
-                    return Behaviors.stopped();
-                }
-            }
-            case StopPod(var uid, var order) -> workers.tell(uid, new PodWorker.ShutDown(order));
+            case Ping(var replyTo) -> replyTo.tell(isSynced() ? "" : "the node agent has not found its pods yet");
             case Start start -> start();
-            case Inventory inventory -> run(inventory);
-            case StartFailed failed -> {
-                getContext().getLog().info("cannot start yet, retrying: {}", Failures.text(failed.why()));
+            case StartFailed(var why) -> {
+                getContext().getLog().info("cannot start yet, retrying: {}", Failures.text(why));
                 timers.startSingleTimer(new Start(), START_RETRY);
             }
-            case PodChanged changed -> {
-                TraceSpan span = Tracing.ofChange(changed.change().revision(), "node-agent");
-                podChanged(changed.change());
-                services().qosGroups().update();
-                span.end();
-            }
-            case Synced done -> {
-                synced = true;
-                leftovers.forEach(this::orphan);
-                leftovers = Set.of();
-            }
-            case ReferenceChanged changed ->
-                index.readersOf(changed.key()).forEach(uid -> workers.tell(uid, new PodWorker.ReferencesChanged()));
-            case FromRuntime event -> on(event.event());
-            case Evict(var victim) -> workers.tell(victim.uid(), new PodWorker.Evict(victim.message()));
+            case Inventory inventory -> sync(inventory);
+            case Synced synced -> pods().synced();
+            case PodChanged(var change) -> podChanged(change);
+            case ReferenceChanged(var key) -> pods().referenceChanged(key);
+            case FromRuntime(var event) -> on(event);
+            case FromWorker(var report) -> pods().workerReported(report);
             case Relist relist -> relist();
-            case Relisted relisted -> {
-                if (relisted.listing() != null) {
-                    compare(relisted.listing());
-                }
+            case Relisted(var listing) -> relisted(listing);
+            case RelistFailed(var cause) ->
+                FAILURES.warn("list the containers of node", parts.settings().name(), cause);
+            case Replace(var uid) ->
+                pods().replaceWorker(
+                                uid, parts.feed().list(subscriptions.ours()).objects());
+            case Evict(var victim) -> workers.tell(victim.uid(), new PodWorker.Evict(victim.message()));
+            case StopPod(var uid, var order) -> workers.tell(uid, new PodWorker.ShutDown(order));
+            case ShutDown(var done) -> {
+                return shutDown(done);
             }
-            case FromWorker report -> on(report.report());
-            case Replace replace -> replace(replace.uid());
         }
         return this;
     }
@@ -211,42 +233,29 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         return RuntimeListing.of(parts.runtime(), parts.settings().name());
     }
 
-    private void run(Inventory inventory) {
-        NodeAgentSettings settings = parts.settings();
-        NodeFacts facts = machine.facts(inventory.version().forNodeInfo(), inventory.status());
-        services = NodeAgentDependencies.of(parts, facts, inventory.version(), admitted);
-        register(inventory.version().forNodeInfo());
-        getContext().spawn(FenceKeeper.create(parts, services.fence()), "fence-keeper");
+    private void sync(Inventory inventory) {
+        String runtimeVersion = inventory.version().forNodeInfo();
+        NodeFacts facts = machine.facts(runtimeVersion, inventory.status());
+        NodeAgentDependencies dependencies = NodeAgentDependencies.of(parts, facts, inventory.version(), admitted);
+        ActorRef<NodeRegistration.Command> registration = getContext()
+                .spawn(
+                        NodeRegistration.create(NodeRegistration.Parts.of(parts), machine, runtimeVersion),
+                        "registration");
+        getContext().spawn(FenceKeeper.create(parts, dependencies.fence()), "fence-keeper");
         getContext().spawn(Housekeeping.create(parts, machine), "housekeeping");
         ActorRef<EvictionRanking.Victim> victims =
                 getContext().messageAdapter(EvictionRanking.Victim.class, Evict::new);
         getContext().spawn(PressureEviction.create(parts, machine, victims), "pressure-eviction");
-        lastSeen.putAll(inventory.listing().byPod());
-        Set<String> found = new HashSet<>(lastSeen.keySet());
-        found.addAll(new PodFolders(settings.paths()).uids());
-        found.addAll(parts.volumes().mountedPods());
-        leftovers = found;
+        PodRouter pods = new PodRouter(dependencies, workers, admitted, index, inventory.listing(), podsOnDisk());
+        started = new Started(dependencies, registration, pods);
         subscribe();
-        timers.startTimerWithFixedDelay("relist", new Relist(), settings.relistInterval());
+        timers.startTimerWithFixedDelay("relist", new Relist(), parts.settings().relistInterval());
     }
 
-    private void register(String runtimeVersion) {
-        NodeRegistration.Parts its = NodeRegistration.Parts.of(parts);
-        registration = getContext().spawn(NodeRegistration.create(its, machine, runtimeVersion), "registration");
-    }
-
-    /** False if the agent does not know its pods yet; then they are left to {@link ContainerShutdown}. */
-    private boolean shutDown(CompletableFuture<Void> done) {
-        if (!synced || registration == null) {
-            done.complete(null);
-            return false;
-        }
-        machine.shutDown();
-        workers.hold(
-                PodShutdown.untilBoot(parts.settings().shutdown(), parts.clock().instant()));
-        ActorRef<Command> self = getContext().getSelf();
-        getContext().spawn(NodeShutdown.create(parts, registration, self, done), "shutdown");
-        return true;
+    private Set<String> podsOnDisk() {
+        Set<String> uids = new HashSet<>(new PodFolders(parts.settings().paths()).uids());
+        uids.addAll(parts.volumes().mountedPods());
+        return uids;
     }
 
     private void subscribe() {
@@ -256,44 +265,35 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         subscriptions.followPods(change -> self.tell(new PodChanged(change)), () -> self.tell(new Synced()));
     }
 
-    /** A pod that cannot be read must not stop the others. */
     private void podChanged(Change change) {
-        String uid = change.object().header().uid();
-        if (change.type() == Change.Type.DELETED) {
-            admitted.remove(uid);
-            workers.tell(uid, new PodWorker.Absent());
-            return;
-        }
-        try {
-            changed(uid, PodObject.of(change.object()));
-        } catch (RuntimeException e) {
-            getContext().getLog().warn("cannot read {}", change.object(), e);
+        TraceSpan span = Tracing.ofChange(change.revision(), "node-agent");
+        pods().podChanged(change);
+        started().dependencies().qosGroups().update();
+        span.end();
+    }
+
+    private void on(RuntimeEvent event) {
+        switch (event) {
+            case RuntimeEvent.Exited(var id, int code, var at) -> pods().exited(id);
+            case RuntimeEvent.OutOfMemory oom -> {}
+            case RuntimeEvent.Relist relist -> relist();
         }
     }
 
-    private void changed(String uid, PodObject pod) {
-        index.reads(uid, PodObjectReferences.of(pod.pod()));
-        if (workers.has(uid)) {
-            workers.tell(uid, new PodWorker.Desired(pod));
-        } else {
-            boolean fresh = !leftovers.contains(uid) && !lastSeen.containsKey(uid);
-            begin(uid, pod, fresh, !fresh);
-        }
-        if (Pods.hasTerminalPhase(pod.pod())) {
-            admitted.remove(uid);
-        }
+    private void relist() {
+        getContext()
+                .pipeToSelf(
+                        list(),
+                        (listing, failure) -> failure == null ? new Relisted(listing) : new RelistFailed(failure));
     }
 
-    private void begin(String uid, PodObject pod, boolean fresh, boolean open) {
-        PodWorkerState.Rejection rejection =
-                open ? null : admitted.check(pod, services().node());
-        spawn(uid, fresh).tell(rejection == null ? new PodWorker.Desired(pod) : new PodWorker.Reject(pod, rejection));
-        if (rejection == null) {
-            admitted.add(uid, pod.pod());
-        }
+    private void relisted(RuntimeListing listing) {
+        started().dependencies().qosGroups().update();
+        pods().relisted(listing);
+        started().dependencies().lookAfterLogs().accept(listing);
     }
 
-    private Behavior<Command> failed(ChildFailed signal) {
+    private Behavior<Command> workerFailed(ChildFailed signal) {
         workers.failed(signal.getRef()).ifPresent(replacement -> {
             String uid = replacement.uid();
             getContext()
@@ -308,87 +308,31 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         return this;
     }
 
-    /** Replaces a failed worker; the new one observes everything again, as after a restart of the agent. */
-    private void replace(String uid) {
-        StoredObject object = parts.feed().list(subscriptions.ours()).objects().stream()
-                .filter(pod -> pod.header().uid().equals(uid))
-                .findFirst()
-                .orElse(null);
-        if (object == null) {
-            spawn(uid, false).tell(new PodWorker.Absent());
-            return;
+    private Behavior<Command> shutDown(CompletableFuture<Void> done) {
+        if (!isSynced()) {
+            done.complete(null);
+            return Behaviors.stopped();
         }
-        PodObject pod = PodObject.of(object);
-        begin(uid, pod, false, admitted.has(uid) || Pods.hasTerminalPhase(pod.pod()));
+        machine.shutDown();
+        workers.hold(
+                PodShutdown.untilBoot(parts.settings().shutdown(), parts.clock().instant()));
+        ActorRef<Command> self = getContext().getSelf();
+        getContext().spawn(NodeShutdown.create(parts, started().registration(), self, done), "shutdown");
+        return this;
     }
 
-    private NodeAgentDependencies services() {
-        if (services == null) {
-            throw new IllegalStateException("not started");
+    private boolean isSynced() {
+        return started != null && started.pods().isSynced();
+    }
+
+    private PodRouter pods() {
+        return started().pods();
+    }
+
+    private Started started() {
+        if (started == null) {
+            throw new IllegalStateException("the node agent has not started");
         }
-        return services;
-    }
-
-    private ActorRef<PodWorker.Command> spawn(String uid, boolean fresh) {
-        return workers.spawn(services().pods(), uid, fresh);
-    }
-
-    /** Removes a pod that is on this node but not in the API. */
-    private void orphan(String uid) {
-        if (!workers.has(uid)) {
-            getContext().getLog().info("removing the remains of pod {}", uid);
-            spawn(uid, false).tell(new PodWorker.Absent());
-        }
-    }
-
-    private void on(RuntimeEvent event) {
-        switch (event) {
-            // If the worker has not seen it start yet, it checks again when it claims the id.
-            case RuntimeEvent.Exited(var id, int code, var at) ->
-                workers.tell(index.podOfEnded(id), new PodWorker.Ended(id));
-            case RuntimeEvent.OutOfMemory oom -> {}
-            case RuntimeEvent.Relist relist -> relist();
-        }
-    }
-
-    private void on(PodReport report) {
-        switch (report) {
-            case PodReport.Ids(var uid, var ids) ->
-                index.claim(uid, ids).forEach(id -> workers.tell(uid, new PodWorker.Ended(id)));
-            case PodReport.Finished finished -> {
-                workers.finished(finished.uid());
-                admitted.remove(finished.uid());
-                lastSeen.remove(finished.uid());
-                index.forget(finished.uid());
-            }
-        }
-    }
-
-    private void relist() {
-        getContext().pipeToSelf(list(), (listing, failure) -> {
-            if (failure != null) {
-                getContext().getLog().warn("cannot list the runtime's containers: {}", Failures.text(failure));
-            }
-            return new Relisted(listing);
-        });
-    }
-
-    private void compare(RuntimeListing listing) {
-        services().qosGroups().update();
-        index.forgetStrays();
-        Map<String, Set<String>> seen = listing.byPod();
-        Set<String> uids = new HashSet<>(seen.keySet());
-        uids.addAll(lastSeen.keySet());
-        for (String uid : uids) {
-            if (!seen.getOrDefault(uid, Set.of()).equals(lastSeen.getOrDefault(uid, Set.of()))) {
-                workers.tell(uid, new PodWorker.LookAgain());
-            }
-            if (synced && seen.containsKey(uid) && !workers.has(uid)) {
-                orphan(uid);
-            }
-        }
-        lastSeen.clear();
-        lastSeen.putAll(seen);
-        services().lookAfterLogs().accept(listing);
+        return started;
     }
 }

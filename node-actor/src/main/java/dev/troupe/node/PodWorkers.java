@@ -66,7 +66,7 @@ final class PodWorkers {
         held = order;
     }
 
-    /** Sends a message to the pod's worker; starts a worker, which observes everything, if there is none. */
+    /** Sends a message to the pod's worker, if it has one. The successor of a failed worker observes everything again. */
     void tell(String uid, PodWorker.Command message) {
         ActorRef<PodWorker.Command> worker = running.get(uid);
         if (worker != null) {

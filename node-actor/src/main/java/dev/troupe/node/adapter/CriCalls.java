@@ -15,6 +15,9 @@ import java.util.function.Supplier;
 
 /** Turns gRPC's futures into stages that fail with {@link RuntimeFailure}. */
 final class CriCalls {
+    /** How long an ordinary call may take before the runtime counts as hung. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
     /** containerd's error when it signals a container whose shim has just ended; a moment later it reports that end. */
     private static final String SHIM_ENDS = "ttrpc: closed";
 

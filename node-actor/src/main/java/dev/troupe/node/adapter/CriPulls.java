@@ -46,8 +46,8 @@ final class CriPulls {
     }
 
     /** Counts looks and not time, so that a pause of the whole machine ends no pull. */
-    private void watch(CompletableFuture<String> pull, ContainerdDownloads progress, int looksInVain) {
-        if (looksInVain == LOOKS) {
+    private void watch(CompletableFuture<String> pull, ContainerdDownloads progress, int silentLooks) {
+        if (silentLooks == LOOKS) {
             pull.completeExceptionally(new RuntimeFailure(
                     RuntimeFailure.Kind.DEADLINE_EXCEEDED,
                     "the registry has sent nothing for " + GoDuration.text(silenceLimit)));
@@ -57,7 +57,7 @@ final class CriPulls {
                         silenceLimit.toMillis() / LOOKS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(() -> {
                     if (!pull.isDone()) {
-                        watch(pull, progress, progress.getAsBoolean() ? 0 : looksInVain + 1);
+                        watch(pull, progress, progress.getAsBoolean() ? 0 : silentLooks + 1);
                     }
                 });
     }

@@ -1,5 +1,6 @@
 package dev.troupe.node.adapter;
 
+import static dev.troupe.node.adapter.CriCalls.TIMEOUT;
 import static dev.troupe.node.adapter.CriCalls.ask;
 import static dev.troupe.node.adapter.CriCalls.done;
 import static dev.troupe.node.adapter.CriCalls.gone;
@@ -13,18 +14,13 @@ import dev.troupe.node.adapter.cri.CreateContainerRequest;
 import dev.troupe.node.adapter.cri.CreateContainerResponse;
 import dev.troupe.node.adapter.cri.ExecRequest;
 import dev.troupe.node.adapter.cri.ExecSyncRequest;
-import dev.troupe.node.adapter.cri.ImageFsInfoRequest;
-import dev.troupe.node.adapter.cri.ImageServiceGrpc;
-import dev.troupe.node.adapter.cri.ImageStatusRequest;
 import dev.troupe.node.adapter.cri.ListContainerStatsRequest;
 import dev.troupe.node.adapter.cri.ListContainersRequest;
-import dev.troupe.node.adapter.cri.ListImagesRequest;
 import dev.troupe.node.adapter.cri.ListPodSandboxRequest;
 import dev.troupe.node.adapter.cri.PodSandboxFilter;
 import dev.troupe.node.adapter.cri.PodSandboxStatusRequest;
 import dev.troupe.node.adapter.cri.PortForwardRequest;
 import dev.troupe.node.adapter.cri.RemoveContainerRequest;
-import dev.troupe.node.adapter.cri.RemoveImageRequest;
 import dev.troupe.node.adapter.cri.RemovePodSandboxRequest;
 import dev.troupe.node.adapter.cri.ReopenContainerLogRequest;
 import dev.troupe.node.adapter.cri.RunPodSandboxRequest;
@@ -48,7 +44,6 @@ import dev.troupe.node.port.ImageFileSystem;
 import dev.troupe.node.port.LinuxResources;
 import dev.troupe.node.port.RegistryAuth;
 import dev.troupe.node.port.RuntimeEvent;
-import dev.troupe.node.port.RuntimeFailure;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.port.RuntimeVersion;
 import dev.troupe.node.port.SandboxConfig;
@@ -68,20 +63,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A runtime with a CRI v1 socket; exits come from containerd's event service on the same socket. */
+/**
+ * A runtime with a CRI v1 socket. This class has the calls of the runtime service, and {@link CriImages} those of the image
+ * service. Exits come from containerd's event service on the same socket.
+ */
 public final class CriRuntime implements ContainerRuntime {
-    /** How long an ordinary call may take before the runtime counts as hung. */
-    private static final Duration ORDINARY = Duration.ofMinutes(2);
-    /** Creating a sandbox includes the network plugins, for which the runtime has its own timeout. */
-    private static final Duration SANDBOX = Duration.ofMinutes(4);
 
-    private final String pauseImage;
+    /** Creating a sandbox includes the network plugins, for which the runtime has its own timeout. */
+    private static final Duration SANDBOX_TIMEOUT = Duration.ofMinutes(4);
+
     private final SandboxHostPorts hostPorts;
     private final SandboxStartBarrier guard;
     private final UnixSocketChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
-    private final ImageServiceGrpc.ImageServiceFutureStub images;
-    private final CriPulls pulls;
+    private final CriImages images;
 
     /** Connects lazily: the socket need not exist yet. The network plugins handle host ports. */
     public CriRuntime(Path socket) {
@@ -94,13 +89,12 @@ public final class CriRuntime implements ContainerRuntime {
      * @param pauseImage full name of the pause image
      */
     public CriRuntime(Path socket, String pauseImage, HostPorts hostPorts, PodStartBarrier guard) {
-        this.pauseImage = pauseImage;
+
         this.hostPorts = new SandboxHostPorts(this, hostPorts);
         this.guard = new SandboxStartBarrier(this, guard);
         channel = new UnixSocketChannel(socket);
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
-        images = ImageServiceGrpc.newFutureStub(channel.grpc());
-        pulls = new CriPulls(channel, socket, CriPulls.SILENCE_LIMIT);
+        images = new CriImages(channel, socket, pauseImage);
     }
 
     /** Sets the node's host ports to those of the running sandboxes; once, when the node starts. */
@@ -112,20 +106,20 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<RuntimeVersion> version() {
         return ask(
-                runtime(ORDINARY).version(VersionRequest.getDefaultInstance()),
+                runtime(TIMEOUT).version(VersionRequest.getDefaultInstance()),
                 answer -> new RuntimeVersion(
                         answer.getRuntimeName(), answer.getRuntimeVersion(), answer.getRuntimeApiVersion()));
     }
 
     @Override
     public CompletionStage<RuntimeStatus> status() {
-        return ask(runtime(ORDINARY).status(StatusRequest.getDefaultInstance()), FromCri::status);
+        return ask(runtime(TIMEOUT).status(StatusRequest.getDefaultInstance()), FromCri::status);
     }
 
     @Override
     public CompletionStage<String> runPodSandbox(SandboxConfig config) {
         return ask(
-                        runtime(SANDBOX)
+                        runtime(SANDBOX_TIMEOUT)
                                 .runPodSandbox(RunPodSandboxRequest.newBuilder()
                                         .setConfig(ToCri.sandbox(SandboxHostPorts.noted(config)))
                                         .setRuntimeHandler(config.runtimeHandler())
@@ -137,7 +131,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> stopPodSandbox(String sandboxId) {
-        return gone(() -> runtime(SANDBOX)
+        return gone(() -> runtime(SANDBOX_TIMEOUT)
                         .stopPodSandbox(StopPodSandboxRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .build()))
@@ -146,7 +140,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> removePodSandbox(String sandboxId) {
-        return gone(() -> runtime(SANDBOX)
+        return gone(() -> runtime(SANDBOX_TIMEOUT)
                         .removePodSandbox(RemovePodSandboxRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .build()))
@@ -156,7 +150,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<SandboxStatus> podSandboxStatus(String sandboxId) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .podSandboxStatus(PodSandboxStatusRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .build()),
@@ -166,7 +160,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<List<SandboxSummary>> listPodSandboxes(SandboxFilter filter) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .listPodSandbox(ListPodSandboxRequest.newBuilder()
                                 .setFilter(PodSandboxFilter.newBuilder().putAllLabelSelector(filter.labels()))
                                 .build()),
@@ -176,7 +170,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<String> createContainer(String sandboxId, ContainerConfig config, SandboxConfig sandbox) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .createContainer(CreateContainerRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .setConfig(ToCri.container(config))
@@ -187,7 +181,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> startContainer(String containerId) {
-        return done(runtime(ORDINARY)
+        return done(runtime(TIMEOUT)
                 .startContainer(StartContainerRequest.newBuilder()
                         .setContainerId(containerId)
                         .build()));
@@ -195,7 +189,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> stopContainer(String containerId, Duration timeout) {
-        return gone(() -> runtime(ORDINARY.plus(timeout))
+        return gone(() -> runtime(TIMEOUT.plus(timeout))
                 .stopContainer(StopContainerRequest.newBuilder()
                         .setContainerId(containerId)
                         .setTimeout(wholeSeconds(timeout))
@@ -204,7 +198,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> removeContainer(String containerId) {
-        return gone(() -> runtime(ORDINARY)
+        return gone(() -> runtime(TIMEOUT)
                 .removeContainer(RemoveContainerRequest.newBuilder()
                         .setContainerId(containerId)
                         .build()));
@@ -213,7 +207,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<ContainerStatus> containerStatus(String containerId) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .containerStatus(ContainerStatusRequest.newBuilder()
                                 .setContainerId(containerId)
                                 .build()),
@@ -223,7 +217,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<List<ContainerSummary>> listContainers(ContainerFilter filter) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .listContainers(ListContainersRequest.newBuilder()
                                 .setFilter(dev.troupe.node.adapter.cri.ContainerFilter.newBuilder()
                                         .setPodSandboxId(filter.sandboxId())
@@ -236,7 +230,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> updateContainerResources(String containerId, LinuxResources resources) {
-        return done(runtime(ORDINARY)
+        return done(runtime(TIMEOUT)
                 .updateContainerResources(UpdateContainerResourcesRequest.newBuilder()
                         .setContainerId(containerId)
                         .setLinux(ToCri.resources(resources))
@@ -245,7 +239,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> reopenContainerLog(String containerId) {
-        return done(runtime(ORDINARY)
+        return done(runtime(TIMEOUT)
                 .reopenContainerLog(ReopenContainerLogRequest.newBuilder()
                         .setContainerId(containerId)
                         .build()));
@@ -254,7 +248,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<ContainerStats> containerStats(String containerId) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .containerStats(ContainerStatsRequest.newBuilder()
                                 .setContainerId(containerId)
                                 .build()),
@@ -264,7 +258,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<List<ContainerStats>> listContainerStats(ContainerFilter filter) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .listContainerStats(ListContainerStatsRequest.newBuilder()
                                 .setFilter(ContainerStatsFilter.newBuilder()
                                         .setPodSandboxId(filter.sandboxId())
@@ -276,7 +270,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<ExecResult> execSync(String containerId, List<String> command, Duration timeout) {
         return ask(
-                runtime(ORDINARY.plus(timeout))
+                runtime(TIMEOUT.plus(timeout))
                         .execSync(ExecSyncRequest.newBuilder()
                                 .setContainerId(containerId)
                                 .addAllCmd(command)
@@ -289,7 +283,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<URI> exec(String containerId, List<String> command, Streams streams) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .exec(ExecRequest.newBuilder()
                                 .setContainerId(containerId)
                                 .addAllCmd(command)
@@ -304,7 +298,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<URI> attach(String containerId, Streams streams) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .attach(AttachRequest.newBuilder()
                                 .setContainerId(containerId)
                                 .setStdin(streams.stdin())
@@ -318,7 +312,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public CompletionStage<URI> portForward(String sandboxId, List<Integer> ports) {
         return ask(
-                runtime(ORDINARY)
+                runtime(TIMEOUT)
                         .portForward(PortForwardRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .addAllPort(ports)
@@ -328,46 +322,27 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Optional<ImageFacts>> imageStatus(String image) {
-        return ask(
-                images(ORDINARY)
-                        .imageStatus(ImageStatusRequest.newBuilder()
-                                .setImage(ToCri.image(image))
-                                .build()),
-                answer -> answer.hasImage()
-                        ? Optional.of(FromCri.image(answer.getImage(), pauseImage))
-                        : Optional.empty());
+        return images.imageStatus(image);
     }
 
     @Override
     public CompletionStage<List<ImageFacts>> listImages() {
-        return ask(
-                images(ORDINARY).listImages(ListImagesRequest.getDefaultInstance()),
-                answer -> answer.getImagesList().stream()
-                        .map(image -> FromCri.image(image, pauseImage))
-                        .toList());
+        return images.listImages();
     }
 
     @Override
     public CompletionStage<String> pullImage(String image, @Nullable RegistryAuth auth) {
-        return pulls.pull(image, auth);
+        return images.pullImage(image, auth);
     }
 
     @Override
     public CompletionStage<Void> removeImage(String image) {
-        return gone(() -> images(ORDINARY)
-                .removeImage(RemoveImageRequest.newBuilder()
-                        .setImage(ToCri.image(image))
-                        .build()));
+        return images.removeImage(image);
     }
 
     @Override
     public CompletionStage<ImageFileSystem> imageFileSystem() {
-        return ask(images(ORDINARY).imageFsInfo(ImageFsInfoRequest.getDefaultInstance()), answer -> {
-            if (answer.getImageFilesystemsCount() == 0) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.OTHER, "the runtime reports no image file system");
-            }
-            return FromCri.imageFileSystem(answer.getImageFilesystems(0));
-        });
+        return images.imageFileSystem();
     }
 
     @Override
@@ -382,9 +357,5 @@ public final class CriRuntime implements ContainerRuntime {
 
     private RuntimeServiceGrpc.RuntimeServiceFutureStub runtime(Duration limit) {
         return runtime.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private ImageServiceGrpc.ImageServiceFutureStub images(Duration limit) {
-        return images.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

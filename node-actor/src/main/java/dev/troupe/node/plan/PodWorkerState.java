@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's memory of a pod, beyond what the runtime and the API report. Losing it (in a restart of the agent)
- * affects waiting times, never correctness.
+ * What a worker knows of its pod beyond what the runtime and the API report, as one plan sees it. Losing it
+ * (in a restart of the agent) affects waiting times, never correctness.
  *
  * @param inFlight keys of the steps that are in progress, or whose effect has not been observed yet
  * @param restarts back-off by container

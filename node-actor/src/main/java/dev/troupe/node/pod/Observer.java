@@ -1,6 +1,5 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.api.Failures;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.port.ContainerFilter;
@@ -8,11 +7,9 @@ import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerStatus;
 import dev.troupe.node.port.ContainerSummary;
-import dev.troupe.node.port.RuntimeFailure;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxStatus;
 import dev.troupe.node.port.SandboxSummary;
-import dev.troupe.protocol.log.FailureLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Observes one pod in the runtime. Two listings show what exists; details are requested only for a new object or a
  * changed state, since they stay the same otherwise.
  */
 final class Observer {
-    private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
-    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
 
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
@@ -53,23 +46,7 @@ final class Observer {
     CompletionStage<ObservedPodState> observe(boolean killing) {
         CompletionStage<List<SandboxSummary>> sandboxList = runtime.listPodSandboxes(new SandboxFilter(labels));
         CompletionStage<List<ContainerSummary>> containerList = runtime.listContainers(new ContainerFilter("", labels));
-        return sandboxList
-                .thenCombine(containerList, Listed::new)
-                .thenCompose(listed -> details(listed, killing))
-                .whenComplete((seen, failure) -> {
-                    if (failure != null) {
-                        report(failure);
-                    }
-                });
-    }
-
-    private void report(Throwable failure) {
-        String uid = labels.getOrDefault(Labels.POD_UID, "");
-        if (RuntimeFailure.isNotFound(failure)) {
-            LOG.debug("a part of pod {} was removed during its observation: {}", uid, Failures.text(failure));
-        } else {
-            FAILURES.warn("observe pod", uid, failure);
-        }
+        return sandboxList.thenCombine(containerList, Listed::new).thenCompose(listed -> details(listed, killing));
     }
 
     private record Listed(List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {}

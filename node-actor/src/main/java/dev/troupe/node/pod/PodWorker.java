@@ -1,9 +1,6 @@
 package dev.troupe.node.pod;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.node.plan.DesiredPodState;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.Plan;
@@ -11,18 +8,13 @@ import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.PodPlanner;
 import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.PodWorkerState;
-import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.status.PodStatusPlan;
-import dev.troupe.node.pod.PodEvents.ContainerPlace;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.time.DurationLimits;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -33,29 +25,73 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages one pod on this node, from its arrival until nothing of it is left. Every message has the same effect: the
- * worker updates its state, plans again, starts the steps of the plan, and writes the status if necessary.
+ * Manages one pod on this node, from its arrival until nothing of it is left.
+ *
+ * <h2>One round</h2>
+ *
+ * The worker has three sources of knowledge: what the API wants ({@link ApiPod}), what the runtime has
+ * ({@link ObservationLoop}), and what neither of them stores, such as back-offs and steps in progress
+ * ({@link WorkerStateTracker}, with the results of probes from {@link ProbeManager}). Every message updates these, and
+ * then the same round follows: {@link PodPlanner} gets the three, the last as an immutable {@link PodWorkerState};
+ * {@link StepDispatcher} starts the planned steps; {@link PodStatusWriter} reports the status. The worker never waits.
+ * Whatever takes time answers with a message, which causes the next round.
+ *
+ * <h2>States of the pod</h2>
+ *
+ * No field holds the state. Each round derives it ({@link DesiredPodState#of}), so a new worker continues where a failed
+ * one, or that of an earlier JVM, has stopped.
+ *
+ * <pre>
+ *            WAITING    for the API's word, and for the first observation
+ *               │
+ *               ▼       (to any of the three, by what it has learned)
+ *            RUNNING    sandbox, volumes, images, containers; restarts and probes
+ *            │     │
+ *   finished,│     │
+ *   rejected,│     │ deleted, or unknown to the API
+ *   evicted, │     │
+ *   overdue  ▼     │
+ *        ENDING    │    stops containers, sidecars and sandbox, and unmounts the volumes;
+ *            │     │    the status and the logs stay (of an evicted pod only the status)
+ *    deleted ▼     ▼
+ *           REMOVING    the same, then removes sandbox, folders and cgroups, and deletes the object
+ *               │
+ *               ▼       the API and the runtime have nothing, and no step is in flight
+ *           FINISHED    tells the agent and stops
+ * </pre>
+ *
+ * In WAITING the worker plans nothing: without the API's word a pod that is to run looks like one to remove, and without
+ * an observation a running container looks like one to start. Grace periods count from the first round that stops the
+ * pod. A later, shorter one brings the kill forward; a longer one does not delay it.
+ *
+ * <p>A shutdown of the machine ({@link ShutDown}) overrides RUNNING: the containers stop and nothing starts. Unless the
+ * order is for good, the pod keeps its volumes and runs again after the boot.
+ *
+ * <h2>States of a step</h2>
+ *
+ * <pre>
+ *   planned ──► executing ──► settling ──► over
+ *                   │                       ▲
+ *                   └───────────────────────┘  if the runtime does not show its effect: mounts, pulls
+ * </pre>
+ *
+ * The planner does not repeat a step that is executing or settling. A step settles until an observation that <em>started
+ * after its end</em> has succeeded. An earlier one may lack the new container, and the planner would start a second. A
+ * step that failed is planned again after a back-off.
  */
 public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
-    private final PodWorkerDependencies dependencies;
-    private final String uid;
-    private final ActorRef<PodReport> parent;
-    private final TimerScheduler<Command> timers;
-    private final Observer observer;
-    private final PodEvents events;
-    private final WorkerMemory memory = new WorkerMemory();
+    private static final String WAKE_TIMER = "wake";
+
+    private final Self self;
+    private final ActorRef<PodReport> agent;
+    private final WorkerStateTracker tracker = new WorkerStateTracker();
     private final ProbeManager probes = new ProbeManager();
+    private final PodEvents events;
+    private final ApiPod api;
+    private final ObservationLoop observations;
+    private final StepDispatcher steps;
     private final ProbeRunner probeRunner;
-    private final RelistBackoff pace = new RelistBackoff();
-    private final StepTraces traces = new StepTraces();
-    private final PodStatusManager statusManager = new PodStatusManager();
-    private boolean told;
-    private @Nullable StoredObject object;
-    private @Nullable Pod pod;
-    private JsonNode status = Json.object();
-    private @Nullable ObservedPodState observed;
-    private Set<String> reportedIds = Set.of();
-    private long orphanGraceSeconds = DesiredPodState.ORPHAN_GRACE_SECONDS;
+    private final PodStatusWriter statusWriter;
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -84,49 +120,55 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     /** The machine shuts down. */
     public record ShutDown(PodShutdown order) implements Command {}
 
-    private record Observation(long number, @Nullable ObservedPodState seen) implements Command {}
+    record Observed(long number, ObservedPodState seen) implements Command {}
 
-    private record StepEnded(PodAction step, Outcome outcome) implements Command {}
+    record ObservationFailed(Throwable cause) implements Command {}
 
-    private record HookEnded(String container, String instanceId, Optional<String> failure) implements Command {}
+    record StepEnded(PodAction step, Outcome outcome) implements Command {}
+
+    record HookEnded(String container, String instanceId, Optional<String> failure) implements Command {}
 
     record Probing(ProbeRunner.Message message) implements Command {}
 
-    private record StatusWritten(
-            @Nullable WriteResponse written, @Nullable Throwable failure) implements Command {}
+    record StatusWritten(StoredObject object) implements Command {}
 
-    private record Wake() implements Command {}
+    record StatusWriteFailed(Throwable cause) implements Command {}
+
+    /** Only causes a round. */
+    record Wake() implements Command {}
+
+    /** The worker as its parts see it. They are confined to its actor, and send their results to it. */
+    record Self(
+            String uid,
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            PodWorkerDependencies dependencies) {
+        Instant now() {
+            return dependencies.clock().instant();
+        }
+    }
 
     /**
      * @param fresh whether the runtime is known to have nothing of the pod
-     * @param parent receives the ids of the pod's containers, and a message when nothing of the pod is left
+     * @param agent receives the ids of the pod's containers, and a message when nothing of the pod is left
      */
     public static Behavior<Command> create(
-            PodWorkerDependencies dependencies, String uid, boolean fresh, ActorRef<PodReport> parent) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new PodWorker(context, timers, dependencies, uid, fresh, parent)));
+            PodWorkerDependencies dependencies, String uid, boolean fresh, ActorRef<PodReport> agent) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new PodWorker(new Self(uid, context, timers, dependencies), fresh, agent)));
     }
 
-    private PodWorker(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
-            PodWorkerDependencies dependencies,
-            String uid,
-            boolean fresh,
-            ActorRef<PodReport> parent) {
-        super(context);
-        this.dependencies = dependencies;
-        this.uid = uid;
-        this.parent = parent;
-        this.timers = timers;
-        this.observer = new Observer(dependencies.runtime(), uid, dependencies.nodeName());
-        this.events = new PodEvents(dependencies.events());
-        this.probeRunner = new ProbeRunner(context, timers, dependencies, probes, events);
-        if (fresh) {
-            this.observed = ObservedPodState.NOTHING;
-        } else {
-            observe();
-        }
+    private PodWorker(Self self, boolean fresh, ActorRef<PodReport> agent) {
+        super(self.context());
+        this.self = self;
+        this.agent = agent;
+        this.events = new PodEvents(self.dependencies().events());
+        this.api = new ApiPod(self.dependencies(), tracker, events);
+        this.observations = new ObservationLoop(self, tracker, agent);
+        this.steps = new StepDispatcher(self, api, observations, tracker, events);
+        this.probeRunner = new ProbeRunner(self.context(), self.timers(), self.dependencies(), probes, events);
+        this.statusWriter = new PodStatusWriter(self, api);
+        observations.start(fresh);
     }
 
     @Override
@@ -136,233 +178,102 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Desired desired -> {
-                told = true;
-                take(desired.object());
+            case Desired(var object) -> api.update(object);
+            case Absent absent -> api.remove();
+            case Reject(var object, var why) -> {
+                tracker.reject(why);
+                api.update(object);
+                events.warning(why.reason(), why.message());
             }
-            case Absent absent -> {
-                told = true;
-                orphanGraceSeconds = pod == null ? orphanGraceSeconds : Pods.graceSeconds(pod);
-                pod = null;
-            }
-            case Reject reject -> {
-                told = true;
-                memory.reject(reject.why());
-                take(reject.object());
-                events.warning(reject.why().reason(), reject.why().message());
-            }
-            case LookAgain again -> observe();
-            case Ended ended -> {
-                pace.ended(ended.id());
-                observe();
-            }
-            case ReferencesChanged changed -> memory.referencesChanged();
-            case Evict evict -> memory.evict(evict.message(), events);
-            case ShutDown(var order) -> memory.shutDown(order);
-            case Observation observation -> on(observation);
-            case StepEnded ended -> on(ended);
-            case HookEnded ended -> on(ended);
-            case Probing(var message) -> {
-                if (pod != null && observed != null) {
-                    probeRunner.on(message, pod, observed, isTerminating());
-                }
-            }
-            case StatusWritten written -> on(written);
+            case ReferencesChanged changed -> tracker.referencesChanged();
+            case Evict(var message) -> tracker.evict(message, events);
+            case ShutDown(var order) -> tracker.shutDown(order);
+            case LookAgain again -> observations.observe();
+            case Ended(var id) -> observations.observeExit(id);
+            case Observed(long number, var seen) -> observations.succeeded(number, seen);
+            case ObservationFailed(var cause) -> observations.failed(cause);
+            case StepEnded(var step, var outcome) -> steps.stepEnded(step, outcome);
+            case HookEnded(var container, var id, var failure) -> steps.hookEnded(container, id, failure);
+            case Probing(var message) -> probe(message);
+            case StatusWritten(var object) -> statusWriter.written(object);
+            case StatusWriteFailed(var cause) -> statusWriter.failed(cause);
             case Wake wake -> {}
         }
         return reconcile();
     }
 
-    private void take(PodObject newer) {
-        if (object != null && newer.stored().revision() < object.revision()) {
-            return;
+    private void probe(ProbeRunner.Message message) {
+        Pod pod = api.pod();
+        ObservedPodState seen = observations.latest();
+        if (pod != null && seen != null) {
+            probeRunner.on(message, pod, seen, tracker.isTerminating());
         }
-        if (pod != null && newer.showsOtherMetadataThan(pod)) {
-            memory.referencesChanged();
-        }
-        object = newer.stored();
-        status = newer.status();
-        pod = memory.granted(
-                dependencies.resizes().decide(newer.pod()), dependencies.clock().instant());
-        events.about(newer.stored());
     }
 
+    /** One round. */
     private Behavior<Command> reconcile() {
-        ObservedPodState seen = observed;
-        if (seen == null || !told) {
-            // Until the API's state is known, a pod that is to run looks like one to remove.
+        ObservedPodState seen = observations.latest();
+        if (seen == null || !api.isKnown()) {
             return this;
         }
-        Instant now = dependencies.clock().instant();
-        if (pod != null && object != null && memory.asksAgain(now)) {
-            take(PodObject.of(object));
+        Instant now = self.now();
+        api.retryResizeIfDue(now);
+        Pod pod = api.pod();
+        endIfDue(pod, seen, now);
+        PodWorkerState before = snapshot();
+        DesiredPodState goal = DesiredPodState.of(pod, seen, before, api.orphanGraceSeconds(), now);
+        boolean stopping = goal instanceof DesiredPodState.End || before.shutdown() != null;
+        if (stopping) {
+            tracker.terminating(now);
         }
-        PodWorkerState.Ended overdue = memory.endIfOverdue(pod, now);
+        self.dependencies().steps().endUnneededPulls(self.uid(), goal instanceof DesiredPodState.End ? null : pod);
+        execute(PodPlanner.plan(pod, seen, snapshot(), api.orphanGraceSeconds(), now), seen, now);
+        if (pod == null) {
+            return stopIfFinished(seen);
+        }
+        probes.update(pod, seen, snapshot(), stopping, now).forEach(probeRunner::schedule);
+        reportStatus(pod, seen, goal, now);
+        return this;
+    }
+
+    /** Ends a pod whose active deadline has expired, or whose machine shuts down for good. */
+    private void endIfDue(@Nullable Pod pod, ObservedPodState seen, Instant now) {
+        PodWorkerState.Ended overdue = tracker.endIfOverdue(pod, now);
         if (overdue != null) {
             events.normal(overdue.reason(), overdue.message());
         }
-        memory.endIfShutDown(pod, seen, now);
-        PodWorkerState before = snapshot();
-        DesiredPodState goal = DesiredPodState.of(pod, seen, before, orphanGraceSeconds, now);
-        boolean stopping = goal instanceof DesiredPodState.End || before.shutdown() != null;
-        if (stopping) {
-            memory.terminating(now);
-        }
-        dependencies.steps().endUnneededPulls(uid, goal instanceof DesiredPodState.End ? null : pod);
-        Plan plan = PodPlanner.plan(pod, seen, snapshot(), orphanGraceSeconds, now);
+        tracker.endIfShutDown(pod, seen, now);
+    }
+
+    private void execute(Plan plan, ObservedPodState seen, Instant now) {
         for (PodAction step : plan.steps()) {
-            begin(step, seen);
+            steps.start(step, seen);
         }
         if (plan.wakeAt() == null) {
-            timers.cancel("wake");
+            self.timers().cancel(WAKE_TIMER);
         } else {
-            timers.startSingleTimer("wake", new Wake(), DurationLimits.delay(now, plan.wakeAt()));
+            self.timers().startSingleTimer(WAKE_TIMER, new Wake(), DurationLimits.delay(now, plan.wakeAt()));
         }
-        if (pod != null) {
-            probes.update(pod, seen, snapshot(), stopping, now).forEach(probeRunner::schedule);
-            writeStatus(pod, seen, goal, now);
-            return this;
-        }
-        PodWorkerState after = snapshot();
-        if (seen.isEmpty() && after.cleaned() && after.inFlight().isEmpty()) {
-            parent.tell(new PodReport.Finished(uid));
+    }
+
+    private void reportStatus(Pod pod, ObservedPodState seen, DesiredPodState goal, Instant now) {
+        ObjectNode status = PodStatusPlan.status(
+                pod, api.status(), seen, snapshot(), self.dependencies().host(), now);
+        events.waits(pod, status);
+        statusWriter.writeIfChanged(status, goal instanceof DesiredPodState.End end && end.remove(), now);
+    }
+
+    private Behavior<Command> stopIfFinished(ObservedPodState seen) {
+        PodWorkerState state = snapshot();
+        if (seen.isEmpty() && state.cleaned() && state.inFlight().isEmpty()) {
+            agent.tell(new PodReport.Finished(self.uid()));
             return Behaviors.stopped();
         }
         return this;
     }
 
     private PodWorkerState snapshot() {
-        return memory.snapshot(pod == null ? Map.of() : probes.verdicts(pod));
-    }
-
-    private void begin(PodAction step, ObservedPodState seen) {
-        memory.begun(step);
-        CompletionStage<Outcome> stage = traces.run(dependencies.steps(), step, subject(seen), object);
-        getContext()
-                .pipeToSelf(
-                        stage,
-                        (outcome, failure) -> new StepEnded(
-                                step, failure == null ? outcome : new Outcome.Failed(Failures.text(failure))));
-    }
-
-    private StepRunner.Subject subject(ObservedPodState seen) {
-        return new StepRunner.Subject(uid, pod, seen, memory.mounted(), events);
-    }
-
-    private void on(StepEnded ended) {
-        Instant now = dependencies.clock().instant();
-        PodAction step = ended.step();
-        if (ended.outcome() instanceof Outcome.ImageFailed failed && step instanceof PodAction.EnsureImage ensure) {
-            memory.imageFailed(ensure, failed, Pods.imageOf(pod, ensure.container()), now);
-            return;
-        }
-        if (memory.ended(step, ended.outcome(), pace.number() + 1, now)) {
-            observe();
-        }
-        if (ended.outcome() instanceof Outcome.Started started && step instanceof PodAction.StartContainer start) {
-            beginHook(start.container(), started.instanceId());
-        }
-        if (ended.outcome() instanceof Outcome.Failed failed) {
-            Object about = object == null ? uid : object.key();
-            getContext().getLog().info("{}: {} failed: {}", about, step, failed.message());
-        }
-    }
-
-    private void beginHook(String container, String instanceId) {
-        if (pod != null && observed != null && Pods.hasPostStart(pod, container)) {
-            memory.hookBegun(container);
-            getContext()
-                    .pipeToSelf(
-                            dependencies.steps().postStart(subject(observed), container, instanceId),
-                            (failure, thrown) -> new HookEnded(
-                                    container,
-                                    instanceId,
-                                    thrown == null ? failure : Optional.of(Failures.text(thrown))));
-        }
-    }
-
-    private void on(HookEnded ended) {
-        memory.hookEnded(ended.container());
-        if (ended.failure().isEmpty() || pod == null || observed == null) {
-            return;
-        }
-        Instant now = dependencies.clock().instant();
-        events.warning(ContainerPlace.of(pod, ended.container()), "FailedPostStartHook", "PostStartHook failed");
-        memory.startFailed(
-                ended.container(), "PostStartHookError", ended.failure().get(), now);
-        begin(
-                new PodAction.KillContainer(
-                        ended.container(),
-                        ended.instanceId(),
-                        now.plusSeconds(Pods.graceSeconds(pod)),
-                        true,
-                        "FailedPostStartHook"),
-                observed);
-    }
-
-    private void observe() {
-        if (pace.begin()) {
-            long number = pace.number();
-            getContext()
-                    .pipeToSelf(observer.observe(isTerminating()), (seen, failure) -> new Observation(number, seen));
-        }
-    }
-
-    private void on(Observation observation) {
-        ObservedPodState seen = observation.seen();
-        if (seen == null) {
-            timers.startSingleTimer("observe", new LookAgain(), pace.failed());
-            return;
-        }
-        observed = seen;
-        memory.observed(observation.number());
-        reportIds(seen);
-        pace.succeeded(seen).ifPresent(delay -> {
-            if (delay.isZero()) {
-                observe();
-            } else {
-                timers.startSingleTimer("observe", new LookAgain(), delay);
-            }
-        });
-    }
-
-    private void reportIds(ObservedPodState seen) {
-        Set<String> ids = seen.ids();
-        if (!ids.equals(reportedIds)) {
-            reportedIds = ids;
-            parent.tell(new PodReport.Ids(uid, reportedIds));
-        }
-    }
-
-    private boolean isTerminating() {
-        return snapshot().terminatingSince() != null;
-    }
-
-    private void writeStatus(Pod current, ObservedPodState seen, DesiredPodState goal, Instant now) {
-        StoredObject about = object;
-        if (about == null) {
-            return;
-        }
-        ObjectNode desired = PodStatusPlan.status(current, status, seen, snapshot(), dependencies.host(), now);
-        events.waits(current, desired);
-        boolean ending = goal instanceof DesiredPodState.End end && end.remove();
-        switch (statusManager.decide(about, status, desired, ending, now)) {
-            case PodStatusManager.Decision.Nothing nothing -> {}
-            case PodStatusManager.Decision.Wait wait -> timers.startSingleTimer("status", new Wake(), wait.delay());
-            case PodStatusManager.Decision.Write write ->
-                getContext().pipeToSelf(dependencies.objects().write(write.request()), StatusWritten::new);
-        }
-    }
-
-    private void on(StatusWritten result) {
-        if (result.written() == null) {
-            getContext().getLog().debug("cannot write the status of pod {}", uid, result.failure());
-            statusManager.failed(result.failure(), dependencies.clock().instant());
-            return;
-        }
-        statusManager.written(result.written().object().revision());
-        if (pod != null) {
-            take(PodObject.of(result.written().object()));
-        }
+        Pod pod = api.pod();
+        return tracker.snapshot(pod == null ? Map.of() : probes.verdicts(pod));
     }
 }

@@ -28,8 +28,11 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A worker's state between two plans; plans read its {@link #snapshot}. Confined to its actor. */
-final class WorkerMemory {
+/**
+ * Records the outcomes of a worker's steps and the reasons to end its pod. Plans never see this mutable form, only its
+ * {@link #snapshot}. {@link PodWorker} explains the states. Confined to its actor.
+ */
+final class WorkerStateTracker {
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(16));
     private static final Duration CONFIG_RETRY = Duration.ofSeconds(10);
     private static final Duration NO_PULL_RETRY = Duration.ofSeconds(20);
@@ -290,7 +293,7 @@ final class WorkerMemory {
     }
 
     /** Whether to request the missing resources again. */
-    boolean asksAgain(Instant now) {
+    boolean isResizeRetryDue(Instant now) {
         return unmet != null && !now.isBefore(unmet.retryAt());
     }
 
@@ -328,6 +331,10 @@ final class WorkerMemory {
         if (terminatingSince == null) {
             terminatingSince = now;
         }
+    }
+
+    boolean isTerminating() {
+        return terminatingSince != null;
     }
 
     void reject(PodWorkerState.Rejection why) {

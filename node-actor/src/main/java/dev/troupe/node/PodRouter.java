@@ -1,0 +1,190 @@
+package dev.troupe.node;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.node.plan.PodWorkerState;
+import dev.troupe.node.plan.Pods;
+import dev.troupe.node.pod.PodObject;
+import dev.troupe.node.pod.PodReport;
+import dev.troupe.node.pod.PodWorker;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.PodObjectReferences;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each pod of the node one worker, and passes the news of the API and of the runtime to it. {@link NodeAgent}
+ * explains when a pod is admitted, adopted or removed. Confined to the agent.
+ */
+final class PodRouter {
+    private static final Logger LOG = LoggerFactory.getLogger(PodRouter.class);
+
+    private final NodeAgentDependencies dependencies;
+    private final PodWorkers workers;
+    private final AllocatedPods admitted;
+    private final PodIndex index;
+
+    /** What the last listing of the runtime showed, by pod uid. */
+    private final Map<String, Set<String>> lastListing = new HashMap<>();
+
+    /** The pods that had containers, folders or mounts when the agent started; empty once it is synced. */
+    private Set<String> foundAtStart;
+
+    private boolean synced;
+
+    /**
+     * @param listing what the runtime has at the agent's start
+     * @param onDisk the uids of the pods that have folders or mounts then
+     */
+    PodRouter(
+            NodeAgentDependencies dependencies,
+            PodWorkers workers,
+            AllocatedPods admitted,
+            PodIndex index,
+            RuntimeListing listing,
+            Set<String> onDisk) {
+        this.dependencies = dependencies;
+        this.workers = workers;
+        this.admitted = admitted;
+        this.index = index;
+        this.lastListing.putAll(listing.byPod());
+        this.foundAtStart = new HashSet<>(lastListing.keySet());
+        this.foundAtStart.addAll(onDisk);
+    }
+
+    /** Whether each pod that the API has for this node has got its worker. */
+    boolean isSynced() {
+        return synced;
+    }
+
+    /** The feed has reported all present pods, so the others on this machine are orphans. */
+    void synced() {
+        synced = true;
+        foundAtStart.forEach(this::removeIfOrphan);
+        foundAtStart = Set.of();
+    }
+
+    /** A pod that cannot be read must not stop the others. */
+    void podChanged(Change change) {
+        String uid = change.object().header().uid();
+        if (change.type() == Change.Type.DELETED) {
+            admitted.remove(uid);
+            workers.tell(uid, new PodWorker.Absent());
+            return;
+        }
+        try {
+            update(uid, PodObject.of(change.object()));
+        } catch (RuntimeException e) {
+            LOG.warn("cannot read {}", change.object(), e);
+        }
+    }
+
+    private void update(String uid, PodObject pod) {
+        index.reads(uid, PodObjectReferences.of(pod.pod()));
+        if (workers.has(uid)) {
+            workers.tell(uid, new PodWorker.Desired(pod));
+        } else if (foundAtStart.contains(uid) || lastListing.containsKey(uid)) {
+            adopt(uid, pod);
+        } else {
+            admit(uid, pod, true);
+        }
+        if (Pods.hasTerminalPhase(pod.pod())) {
+            admitted.remove(uid);
+        }
+    }
+
+    /** Takes a pod without a check: it was admitted before, and may be running. */
+    private void adopt(String uid, PodObject pod) {
+        spawn(uid, false).tell(new PodWorker.Desired(pod));
+        admitted.add(uid, pod.pod());
+    }
+
+    /** Checks whether the node can run a pod. The worker of a rejected pod reports the reason. */
+    private void admit(String uid, PodObject pod, boolean fresh) {
+        PodWorkerState.Rejection rejection = admitted.check(pod, dependencies.node());
+        if (rejection == null) {
+            spawn(uid, fresh).tell(new PodWorker.Desired(pod));
+            admitted.add(uid, pod.pod());
+        } else {
+            spawn(uid, fresh).tell(new PodWorker.Reject(pod, rejection));
+        }
+    }
+
+    private void removeIfOrphan(String uid) {
+        if (!workers.has(uid)) {
+            LOG.info("removing the remains of pod {}", uid);
+            spawn(uid, false).tell(new PodWorker.Absent());
+        }
+    }
+
+    /**
+     * Replaces a failed worker; the new one observes everything again, as after a restart of the agent.
+     *
+     * @param podsOfNode as the API has them now
+     */
+    void replaceWorker(String uid, List<StoredObject> podsOfNode) {
+        Optional<PodObject> pod = podsOfNode.stream()
+                .filter(object -> object.header().uid().equals(uid))
+                .findFirst()
+                .map(PodObject::of);
+        if (pod.isEmpty()) {
+            spawn(uid, false).tell(new PodWorker.Absent());
+        } else if (admitted.has(uid) || Pods.hasTerminalPhase(pod.get().pod())) {
+            adopt(uid, pod.get());
+        } else {
+            admit(uid, pod.get(), false);
+        }
+    }
+
+    private ActorRef<PodWorker.Command> spawn(String uid, boolean fresh) {
+        return workers.spawn(dependencies.pods(), uid, fresh);
+    }
+
+    /** @param key of a ConfigMap or a Secret */
+    void referenceChanged(ResourceKey key) {
+        index.readersOf(key).forEach(uid -> workers.tell(uid, new PodWorker.ReferencesChanged()));
+    }
+
+    /** If no worker has seen this sandbox or container yet, its worker is told when it reports the id. */
+    void exited(String id) {
+        workers.tell(index.podOfEnded(id), new PodWorker.Ended(id));
+    }
+
+    void workerReported(PodReport report) {
+        switch (report) {
+            case PodReport.Ids(var uid, var ids) ->
+                index.claim(uid, ids).forEach(id -> workers.tell(uid, new PodWorker.Ended(id)));
+            case PodReport.Finished(var uid) -> {
+                workers.finished(uid);
+                admitted.remove(uid);
+                lastListing.remove(uid);
+                index.forget(uid);
+            }
+        }
+    }
+
+    /** Finds what the runtime's events have missed: pods that have changed since the last listing, and orphans. */
+    void relisted(RuntimeListing listing) {
+        index.forgetStrays();
+        Map<String, Set<String>> seen = listing.byPod();
+        Set<String> uids = new HashSet<>(seen.keySet());
+        uids.addAll(lastListing.keySet());
+        for (String uid : uids) {
+            if (!seen.getOrDefault(uid, Set.of()).equals(lastListing.getOrDefault(uid, Set.of()))) {
+                workers.tell(uid, new PodWorker.LookAgain());
+            }
+            if (synced && seen.containsKey(uid)) {
+                removeIfOrphan(uid);
+            }
+        }
+        lastListing.clear();
+        lastListing.putAll(seen);
+    }
+}

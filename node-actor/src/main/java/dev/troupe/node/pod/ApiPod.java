@@ -1,0 +1,86 @@
+package dev.troupe.node.pod;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.node.plan.DesiredPodState;
+import dev.troupe.node.plan.Pods;
+import dev.troupe.protocol.object.StoredObject;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** What the API has last said about a worker's pod. Confined to its actor. */
+final class ApiPod {
+    private final PodWorkerDependencies dependencies;
+    private final WorkerStateTracker tracker;
+    private final PodEvents events;
+    private boolean known;
+    private @Nullable StoredObject object;
+    private @Nullable Pod pod;
+    private JsonNode status = Json.object();
+    private long orphanGraceSeconds = DesiredPodState.ORPHAN_GRACE_SECONDS;
+
+    ApiPod(PodWorkerDependencies dependencies, WorkerStateTracker tracker, PodEvents events) {
+        this.dependencies = dependencies;
+        this.tracker = tracker;
+        this.events = events;
+    }
+
+    /** Takes a version of the pod, unless a newer one is known: the feed and the responses to writes overtake each other. */
+    void update(PodObject newer) {
+        known = true;
+        if (object != null && newer.stored().revision() < object.revision()) {
+            return;
+        }
+        if (pod != null && newer.showsOtherMetadataThan(pod)) {
+            tracker.referencesChanged();
+        }
+        object = newer.stored();
+        status = newer.status();
+        pod = tracker.granted(
+                dependencies.resizes().decide(newer.pod()), dependencies.clock().instant());
+        events.about(newer.stored());
+    }
+
+    /** The API has no such pod. Its containers keep the grace period that it had. */
+    void remove() {
+        known = true;
+        if (pod != null) {
+            orphanGraceSeconds = Pods.graceSeconds(pod);
+        }
+        pod = null;
+    }
+
+    /** Asks the node again for the resources of a resize that had to wait. */
+    void retryResizeIfDue(Instant now) {
+        if (pod != null && object != null && tracker.isResizeRetryDue(now)) {
+            update(PodObject.of(object));
+        }
+    }
+
+    /** Whether the API has confirmed the pod or its absence. */
+    boolean isKnown() {
+        return known;
+    }
+
+    /** The pod with the resources that the node grants it; null if the API has none. */
+    @Nullable
+    Pod pod() {
+        return pod;
+    }
+
+    /** The last version, also after its deletion; null if there never was one. */
+    @Nullable
+    StoredObject object() {
+        return object;
+    }
+
+    JsonNode status() {
+        return status;
+    }
+
+    /** The grace period of the containers while the API has no such pod. */
+    long orphanGraceSeconds() {
+        return orphanGraceSeconds;
+    }
+}
