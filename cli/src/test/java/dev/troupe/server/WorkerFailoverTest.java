@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker with several control nodes, over real TLS, while these start and stop. */
+/** A worker's clients with several control nodes, over real TLS, while these start and stop. */
 class WorkerFailoverTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String WORKER = "w1";

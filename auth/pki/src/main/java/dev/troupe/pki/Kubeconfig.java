@@ -14,7 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes the kubeconfig file, with which kubectl finds and authenticates to a cluster. */
+/** Writes the kubeconfig file, with which kubectl finds and authenticates to a cluster. {@link KubeconfigContext} reads it. */
 public final class Kubeconfig {
     /** The user entry as {@link #text} and kubectl write it. */
     private static final Pattern USER = Pattern.compile("client-certificate-data: *(\\S+)\\s+client-key-data: *(\\S+)");

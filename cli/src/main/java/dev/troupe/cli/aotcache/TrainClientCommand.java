@@ -2,7 +2,7 @@ package dev.troupe.cli.aotcache;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.cli.client.ApiHttpClient;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.JvmOptions;
@@ -14,6 +14,7 @@ import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
+import dev.troupe.pki.client.RestClient;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -32,7 +33,12 @@ import picocli.CommandLine.Parameters;
 @Command(name = "train-client", hidden = true, description = "Uses a node as commands do; train-run calls this.")
 public final class TrainClientCommand implements Callable<Integer> {
     private static final List<String> PACKAGES = TrainingClasses.directories(
-            UpCommand.class, ApiHttpClient.class, ClusterState.class, Preflight.class, EmbeddedPostgres.class);
+            UpCommand.class,
+            Credentials.class,
+            RestClient.class,
+            ClusterState.class,
+            Preflight.class,
+            EmbeddedPostgres.class);
 
     @Parameters(index = "0", paramLabel = "DIR", description = "The directory of the training run.")
     private Path directory = Path.of("train");

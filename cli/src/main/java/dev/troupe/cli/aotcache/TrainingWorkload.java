@@ -3,12 +3,12 @@ package dev.troupe.cli.aotcache;
 import dev.troupe.api.Failures;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.pki.Pki;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import javax.net.ssl.SSLContext;
 
 /** The requests of a training run: a little of everything that a cluster does in its first minute. */
 final class TrainingWorkload {
@@ -44,17 +45,16 @@ final class TrainingWorkload {
             "selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},\
             "spec":{"containers":[{"name":"c","image":"nginx:1.14.2"}]}}}}""";
 
-    private final String server;
-    private final HttpClient client;
+    private final RestClient client;
     private final int objects;
 
     /** @param objects how many of each kind it creates */
     TrainingWorkload(String server, Pki identities, HttpClient.Version version, int objects) {
         this.objects = objects;
-        this.server = server;
-        this.client = HttpClient.newBuilder()
-                .sslContext(identities.admin().tls(identities.authority().self().certificate(), InstantSource.system()))
+        SSLContext tls = identities.admin().tls(identities.authority().self().certificate(), InstantSource.system());
+        this.client = RestClient.builder(URI.create(server), tls)
                 .version(version)
+                .responseTimeout(TIMEOUT)
                 .build();
     }
 
@@ -90,9 +90,7 @@ final class TrainingWorkload {
         for (int i = 0; i < CLIENTS; i++) {
             send("POST", "/api/v1/nodes", NODE.formatted(i), "application/json");
         }
-        HttpRequest watch =
-                HttpRequest.newBuilder(URI.create(server + PODS + "?watch=1")).build();
-        Future<?> events = client.sendAsync(watch, BodyHandlers.discarding());
+        Future<?> events = client.get(PODS + "?watch=1").withoutTimeout().sendAsync();
         each(i -> send("POST", PODS, SELECTIVE_POD.formatted(i), "application/json"));
         events.cancel(true);
     }
@@ -115,18 +113,12 @@ final class TrainingWorkload {
     }
 
     private void send(String method, String path, String body, String type) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
-                .timeout(TIMEOUT)
-                .method(
-                        method,
-                        body.isEmpty()
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(body));
-        if (!type.isEmpty()) {
-            request.header("Content-Type", type);
+        RestRequest request = client.request(method, path);
+        if (!body.isEmpty()) {
+            request.body(type, body);
         }
         try {
-            send(request.build());
+            send(request);
         } catch (IOException e) {
             throw new IllegalStateException(method + " " + path + " failed: " + Failures.text(e), e);
         } catch (InterruptedException e) {
@@ -136,25 +128,25 @@ final class TrainingWorkload {
     }
 
     /** Repeats the request while the node is too slow for it. */
-    private void send(HttpRequest request) throws IOException, InterruptedException {
+    private void send(RestRequest request) throws IOException, InterruptedException {
         ElasticDeadline deadline = ElasticDeadline.after(TIMEOUT);
         for (boolean repeated = false; ; repeated = true) {
-            HttpResponse<String> response = null;
+            RestResponse response = null;
             try {
-                response = client.send(request, BodyHandlers.ofString());
+                response = request.sendInterruptibly();
             } catch (IOException e) {
                 if (deadline.hasPassed()) {
                     throw e;
                 }
             }
             if (response != null) {
-                int status = response.statusCode();
+                int status = response.status();
                 // An attempt that was answered with a timeout may have created or deleted the object.
                 if (status < 400 || (repeated && (status == 404 || status == 409))) {
                     return;
                 }
                 if ((status < 500 && status != 429) || deadline.hasPassed()) {
-                    throw new IOException("status " + status + ": " + response.body());
+                    throw new IOException("status " + status + ": " + response.text());
                 }
             }
             Thread.sleep(PAUSE);

@@ -1,20 +1,16 @@
 package dev.troupe.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
-import dev.troupe.api.codec.TextFile;
-import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.pki.Identity;
+import dev.troupe.pki.KubeconfigContext;
 import dev.troupe.pki.Pem;
+import dev.troupe.pki.client.RestClient;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
-import java.util.Base64;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -32,16 +28,10 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls)
             throw new IOException(kubeconfig + " does not exist; " + advice);
         }
         try {
-            JsonNode config = YamlDocuments.one(
-                    TextFile.bytes(kubeconfig),
-                    warning -> System.err.println("warning: " + kubeconfig + ": " + warning));
-            JsonNode cluster = config.path("clusters").path(0).path("cluster");
-            JsonNode user = config.path("users").path(0).path("user");
-            X509Certificate authority = Pem.parseCertificate(decoded(cluster, "certificate-authority-data"));
-            Identity identity =
-                    Identity.parse(decoded(user, "client-certificate-data"), decoded(user, "client-key-data"));
-            return new Credentials(
-                    URI.create(text(cluster, "server")), authority, identity.tls(authority, InstantSource.system()));
+            KubeconfigContext context = KubeconfigContext.first(kubeconfig);
+            X509Certificate authority = Pem.parseCertificate(context.authorityPem());
+            Identity identity = Identity.parse(context.certificatePem(), context.keyPem());
+            return new Credentials(context.server(), authority, identity.tls(authority, InstantSource.system()));
         } catch (IllegalArgumentException e) {
             throw new IOException(kubeconfig + " is not a kubeconfig of Troupe: " + Failures.text(e), e);
         }
@@ -57,15 +47,8 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls)
         return new Credentials(other, authority, tls);
     }
 
-    private static String text(JsonNode parent, String field) {
-        String text = Json.text(parent, field);
-        if (text.isEmpty()) {
-            throw new IllegalArgumentException("there is no " + field);
-        }
-        return text;
-    }
-
-    private static String decoded(JsonNode parent, String field) {
-        return new String(Base64.getDecoder().decode(text(parent, field)), StandardCharsets.US_ASCII);
+    /** Begins a client for the API, as this user. */
+    public RestClient.Builder client() {
+        return RestClient.builder(server, tls);
     }
 }

@@ -3,11 +3,12 @@ package dev.troupe.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +32,10 @@ public record NodeConditions(
 
     /** Asks one server after the other until one answers. */
     public static NodeConditions of(Credentials credentials, List<URI> servers) {
-        try (ApiHttpClient http = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
             for (URI server : servers) {
                 try {
-                    ApiAnswer answer = http.ask(HttpRequest.newBuilder(server.resolve(NODES)));
+                    RestResponse answer = api.at(server).get(NODES).send();
                     if (answer.ok()) {
                         return read(answer.body());
                     }

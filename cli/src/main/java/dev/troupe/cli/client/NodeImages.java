@@ -6,11 +6,12 @@ import dev.troupe.api.view.NodeView;
 import dev.troupe.apiserver.node.NodeAddress;
 import dev.troupe.apiserver.node.NodePeer;
 import dev.troupe.node.server.KubeletServer;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,25 +23,25 @@ import java.util.Set;
 
 /** Sends image archives to the nodes of a cluster, not through the API: each node accepts them on its own port. */
 public final class NodeImages implements AutoCloseable {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int OK = 200;
 
-    private final ApiHttpClient http;
+    private final RestClient client;
     private final Map<String, URI> addresses = new LinkedHashMap<>();
 
-    private NodeImages(ApiHttpClient http) {
-        this.http = http;
+    private NodeImages(RestClient client) {
+        this.client = client;
     }
 
     /** Gets the nodes from the API. */
     public static NodeImages of(Credentials credentials) throws IOException {
-        NodeImages nodes = new NodeImages(new ApiHttpClient(credentials.tls(), CONNECT_LIMIT));
-        JsonNode list = nodes.ask(HttpRequest.newBuilder(credentials.server().resolve("/api/v1/nodes")));
+        NodeImages nodes = new NodeImages(
+                credentials.client().connectTimeout(CONNECT_TIMEOUT).build());
+        JsonNode list = send(nodes.client.get("/api/v1/nodes"));
         for (JsonNode node : list.path("items")) {
             NodeAddress address = NodeAddress.of(NodeView.of(node));
             nodes.addresses.put(
-                    node.at("/metadata/name").asText(),
-                    URI.create("https://" + address.host() + ':' + address.port() + KubeletServer.IMAGES_PATH));
+                    node.at("/metadata/name").asText(), URI.create("https://" + address.host() + ':' + address.port()));
         }
         return nodes;
     }
@@ -63,7 +64,7 @@ public final class NodeImages implements AutoCloseable {
         }
         check(node, address);
         List<String> names = new ArrayList<>();
-        ask(HttpRequest.newBuilder(address).POST(HttpRequest.BodyPublishers.ofFile(archive)))
+        send(client.at(address).post(KubeletServer.IMAGES_PATH).body(archive))
                 .path("images")
                 .forEach(name -> names.add(name.asText()));
         return names;
@@ -71,28 +72,27 @@ public final class NodeImages implements AutoCloseable {
 
     /** Ensures that the right node of the cluster answers there; the connection is kept for the archive. */
     private void check(String node, URI address) throws IOException {
-        HttpResponse<Void> health =
-                http.send(HttpRequest.newBuilder(address.resolve("/healthz")), HttpResponse.BodyHandlers.discarding());
-        if (!NodePeer.isOf(health.sslSession().orElse(null), node)) {
+        RestResponse health = client.at(address).get("/healthz").send();
+        if (!NodePeer.isOf(health.session(), node)) {
             throw new IOException("the server at " + address.getAuthority() + " is not the node " + node);
         }
     }
 
-    private JsonNode ask(HttpRequest.Builder request) throws IOException {
+    private static JsonNode send(RestRequest request) throws IOException {
         try {
-            HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            JsonNode answer = Json.read(response.body());
-            if (response.statusCode() != OK) {
-                throw new IOException(answer.path("message").asText("HTTP status " + response.statusCode()));
+            RestResponse response = request.send();
+            JsonNode answer = Json.read(response.bytes());
+            if (response.status() != OK) {
+                throw new IOException(answer.path("message").asText("HTTP status " + response.status()));
             }
             return answer;
         } catch (UncheckedIOException e) {
-            throw new IOException(request.build().uri() + " did not return JSON", e);
+            throw new IOException(request.uri() + " did not return JSON", e);
         }
     }
 
     @Override
     public void close() {
-        http.close();
+        client.close();
     }
 }

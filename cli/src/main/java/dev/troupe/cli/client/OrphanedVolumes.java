@@ -2,32 +2,31 @@ package dev.troupe.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.VolumeDeletion;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 
 /** The content of local volumes without a PersistentVolume, on all nodes of a cluster. */
 public final class OrphanedVolumes implements AutoCloseable {
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final ApiHttpClient http;
-    private final URI server;
+    private final RestClient api;
 
     /** @param isRemoving whether its node has been asked to delete it */
     public record OnNode(String node, OrphanedVolume volume, boolean isRemoving) {}
 
     public OrphanedVolumes(Credentials credentials) {
-        this.http = new ApiHttpClient(credentials.tls(), ANSWER_LIMIT);
-        this.server = credentials.server();
+        this.api = credentials.client().timeout(TIMEOUT).build();
     }
 
     /** As the nodes have last reported them. */
     public List<OnNode> list() throws IOException {
-        JsonNode nodes = http.ask(request("nodes")).orThrow("nodes").body().path("items");
+        JsonNode nodes = api.get("/api/v1/nodes").send().orThrow("nodes").body().path("items");
         return nodes.valueStream()
                 .flatMap(node -> OrphanedVolume.of(node).stream()
                         .map(volume -> new OnNode(
@@ -50,7 +49,7 @@ public final class OrphanedVolumes implements AutoCloseable {
             throw new IllegalArgumentException(
                     "no node has an orphaned volume " + name + "; see troupe volume orphans");
         }
-        ApiAnswer volume = http.ask(request("persistentvolumes/" + name));
+        RestResponse volume = api.get("/api/v1/persistentvolumes/" + name).send();
         if (!volume.missing()) {
             volume.orThrow("volume " + name);
             throw new IllegalArgumentException("volume " + name + " has a PersistentVolume again");
@@ -61,18 +60,14 @@ public final class OrphanedVolumes implements AutoCloseable {
     /** Asks the node to delete the content. It does not if the volume has a PersistentVolume by then. */
     public void remove(OnNode orphan) throws IOException {
         byte[] patch = Json.write(VolumeDeletion.patch(orphan.volume().name(), VolumeDeletion.REQUESTED));
-        http.ask(request("nodes/" + orphan.node())
-                        .header("Content-Type", "application/merge-patch+json")
-                        .method("PATCH", HttpRequest.BodyPublishers.ofByteArray(patch)))
+        api.patch("/api/v1/nodes/" + orphan.node())
+                .body(RestRequest.MERGE_PATCH, patch)
+                .send()
                 .orThrow("node " + orphan.node());
-    }
-
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(server.resolve("/api/v1/" + path));
     }
 
     @Override
     public void close() {
-        http.close();
+        api.close();
     }
 }

@@ -1,10 +1,9 @@
 package dev.troupe.cli.client;
 
 import dev.troupe.api.Failures;
+import dev.troupe.pki.client.RestClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +22,8 @@ public record Readiness(List<String> ok, List<String> failing, String trouble) {
 
     /** Asks the node whose API is served at {@code server}, as the administrator. */
     public static Readiness of(Credentials credentials, URI server) {
-        try (ApiHttpClient http = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
-            HttpRequest.Builder request =
-                    HttpRequest.newBuilder(server.resolve("/readyz?verbose")).timeout(TIMEOUT);
-            return read(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+            return read(api.at(server).get("/readyz?verbose").send().text());
         } catch (IOException e) {
             return new Readiness(List.of(), List.of(), "no answer: " + Failures.text(e));
         }

@@ -64,10 +64,9 @@ public final class CheckCommand implements Callable<Integer> {
         Config settings = NodeFile.checkedSettings(file, warning -> System.err.println("warning: " + warning));
         boolean serves = Files.exists(kubeconfig)
                 && settings.getStringList("troupe.worker.servers").isEmpty();
-        try (AnonymousClient stranger = new AnonymousClient(
-                        Identity.readCertificate(Path.of(settings.getString("troupe.cluster.tls.directory"))
-                                .resolve("ca.crt")));
-                AdminClient administrator = serves ? administrator(kubeconfig, settings) : null) {
+        Path identities = Path.of(settings.getString("troupe.cluster.tls.directory"));
+        AnonymousClient stranger = new AnonymousClient(Identity.readCertificate(identities.resolve("ca.crt")));
+        try (AdminClient administrator = serves ? administrator(kubeconfig, settings) : null) {
             String node = settings.getString("troupe.machine.name");
             print(new Report(
                     Benchmark.EDITION,

@@ -1,17 +1,15 @@
 package dev.troupe.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.authentication.Revocation;
+import dev.troupe.pki.KubeconfigContext;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -71,13 +69,11 @@ final class UserRevokeCommand implements Callable<Integer> {
             if (text.contains(PEM)) {
                 return Pem.parseCertificate(text);
             }
-            JsonNode user = YamlDocuments.one(text.getBytes(StandardCharsets.UTF_8))
-                    .at("/users/0/user/client-certificate-data");
-            if (!user.isTextual()) {
+            KubeconfigContext kubeconfig = KubeconfigContext.first(file, text.getBytes(StandardCharsets.UTF_8));
+            if (!kubeconfig.hasCertificate()) {
                 throw new IllegalArgumentException("it is neither PEM nor a kubeconfig with client-certificate-data");
             }
-            return Pem.parseCertificate(
-                    new String(Base64.getDecoder().decode(user.asText()), StandardCharsets.US_ASCII));
+            return Pem.parseCertificate(kubeconfig.certificatePem());
         } catch (IllegalArgumentException e) {
             throw new IOException("cannot read a certificate from " + file + ": " + Failures.text(e), e);
         }

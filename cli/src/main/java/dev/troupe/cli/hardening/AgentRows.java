@@ -5,7 +5,7 @@ import static dev.troupe.cli.hardening.FileRules.atMost;
 import static dev.troupe.cli.hardening.FileRules.ownedBy;
 
 import com.typesafe.config.Config;
-import dev.troupe.cli.client.ApiAnswer;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +73,7 @@ final class AgentRows {
     }
 
     private static Finding refusesStrangers(NodeUnderCheck node) throws IOException {
-        ApiAnswer answer = node.stranger().get(node.agent(), "/containerLogs/default/a/b");
+        RestResponse answer = node.stranger().get(node.agent(), "/containerLogs/default/a/b");
         return Finding.of(answer.denied(), "without credentials " + node.agent() + " answers " + answer.status());
     }
 

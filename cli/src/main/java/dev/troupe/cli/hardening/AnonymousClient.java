@@ -1,23 +1,21 @@
 package dev.troupe.cli.hardening;
 
-import dev.troupe.cli.client.ApiAnswer;
-import dev.troupe.cli.client.ApiHttpClient;
 import dev.troupe.pki.AuthorityTrust;
+import dev.troupe.pki.Egress;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 
 /** Connects to a node's ports without a certificate or token. */
-public final class AnonymousClient implements AutoCloseable {
+public final class AnonymousClient {
     private static final String[] WEAK_SUITES = {
         "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256",
         "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384",
@@ -26,17 +24,17 @@ public final class AnonymousClient implements AutoCloseable {
     };
 
     private final SSLContext tls;
-    private final ApiHttpClient client;
 
     /** @param authority the cluster's CA, so that only the node's own ports are checked */
-    public AnonymousClient(X509Certificate authority) throws GeneralSecurityException {
-        tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {new AuthorityTrust(authority, InstantSource.system())}, null);
-        client = new ApiHttpClient(tls, AdminClient.TIMEOUT);
+    public AnonymousClient(X509Certificate authority) {
+        tls = Egress.context(new AuthorityTrust(authority, InstantSource.system()));
     }
 
-    ApiAnswer get(URI server, String path) throws IOException {
-        return client.ask(HttpRequest.newBuilder(server.resolve(path)));
+    RestResponse get(URI server, String path) throws IOException {
+        try (RestClient client =
+                RestClient.builder(server, tls).timeout(AdminClient.TIMEOUT).build()) {
+            return client.get(path).send();
+        }
     }
 
     /** Whether a server accepts a weak cipher suite of TLS 1.2. */
@@ -60,10 +58,5 @@ public final class AnonymousClient implements AutoCloseable {
         } catch (IOException nobodyListens) {
             return false;
         }
-    }
-
-    @Override
-    public void close() {
-        client.close();
     }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.cli.hardening;
 
-import dev.troupe.cli.client.ApiAnswer;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +126,7 @@ final class ApiRows {
         if (api == null) {
             return NO_API;
         }
-        ApiAnswer answer = node.stranger().get(api.server(), path);
+        RestResponse answer = node.stranger().get(api.server(), path);
         return Finding.of(answer.denied(), "without credentials " + path + " answers " + answer.status());
     }
 
@@ -142,20 +142,20 @@ final class ApiRows {
     }
 
     private static Finding externalAddresses(AdminClient api) throws IOException {
-        ApiAnswer answer = api.wouldCreate("/api/v1/namespaces/default/services", """
+        RestResponse answer = api.wouldCreate("/api/v1/namespaces/default/services", """
             {"metadata":{"generateName":"check-"},"spec":{"ports":[{"port":80}],"externalIPs":["192.0.2.1"]}}\
             """);
         return Finding.of(!answer.ok(), "a Service with externalIPs gives " + answer.status());
     }
 
     private static Finding serviceAccount(AdminClient api) throws IOException {
-        ApiAnswer answer = api.wouldCreate("/api/v1/namespaces/default/pods", PolicyRows.pod("", ""));
+        RestResponse answer = api.wouldCreate("/api/v1/namespaces/default/pods", PolicyRows.pod("", ""));
         String account = answer.body().at("/spec/serviceAccountName").asText();
         return Finding.of(!account.isEmpty(), "a pod without one gets \"" + account + "\"");
     }
 
     private static Finding namespaceLifecycle(AdminClient api) throws IOException {
-        ApiAnswer answer = api.wouldCreate(
+        RestResponse answer = api.wouldCreate(
                 "/api/v1/namespaces/there-is-no-such-namespace/configmaps",
                 "{\"metadata\":{\"generateName\":\"check-\"}}");
         return Finding.of(answer.status() == 404, "an object of a missing namespace gives " + answer.status());

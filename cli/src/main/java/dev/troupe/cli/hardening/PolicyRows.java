@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Section 5: permissions, the security of pods, and the use of the cluster. */
+/** Section 5: permissions, the security of pods, and the use of the cluster, read through the API. */
 final class PolicyRows {
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String CHOICE = "a choice for each application";

@@ -13,8 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Section 5.1: extensive permissions granted by roles. Ignores built-in users and groups, {@code system:…}, and
- * Troupe's controllers. */
+/**
+ * Section 5.1: extensive permissions granted by roles. Ignores built-in users and groups, {@code system:…}, and
+ * Troupe's controllers.
+ */
 final class RoleRows {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String API = "/apis/" + RBAC + "/v1/";

@@ -2,16 +2,15 @@ package dev.troupe.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.ApiAnswer;
-import dev.troupe.cli.client.ApiHttpClient;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,13 +24,14 @@ public final class HistoryClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final int OK = 200;
 
-    private final Credentials credentials;
-    private final ApiHttpClient http;
+    private final RestClient api;
 
     /** @param kubeconfig identifies the cluster and the user */
     public HistoryClient(Path kubeconfig) throws IOException {
-        this.credentials = Credentials.read(kubeconfig);
-        this.http = new ApiHttpClient(credentials.tls(), CONNECT_TIMEOUT);
+        this.api = Credentials.read(kubeconfig)
+                .client()
+                .connectTimeout(CONNECT_TIMEOUT)
+                .build();
     }
 
     /**
@@ -63,26 +63,15 @@ public final class HistoryClient implements AutoCloseable {
         String parameters = query.entrySet().stream()
                 .map(e -> e.getKey() + '=' + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&", "?", ""));
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        credentials.server().resolve("/troupe/" + what + parameters))
-                .method(method, HttpRequest.BodyPublishers.noBody());
-        HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = api.request(method, "/troupe/" + what + parameters).stream();
         if (response.statusCode() != OK) {
-            throw new IOException(refusal(response));
+            throw new IOException(RestResponse.read(response).message());
         }
         return response.body();
     }
 
-    private static String refusal(HttpResponse<InputStream> response) throws IOException {
-        try (InputStream body = response.body()) {
-            byte[] bytes = body.readAllBytes();
-            return ApiAnswer.of(response.statusCode(), response.headers(), bytes)
-                    .message();
-        }
-    }
-
     @Override
     public void close() {
-        http.close();
+        api.close();
     }
 }

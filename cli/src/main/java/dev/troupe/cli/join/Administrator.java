@@ -2,19 +2,17 @@ package dev.troupe.cli.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Json;
-import dev.troupe.cli.client.ApiAnswer;
-import dev.troupe.cli.client.ApiHttpClient;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.pki.PublicKeyHash;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.function.Function;
 
 /** Reads and changes objects with a kubeconfig of {@code troupe init}. */
 public final class Administrator {
@@ -55,37 +53,30 @@ public final class Administrator {
     }
 
     public JsonNode get(String path) throws IOException {
-        return send("GET", path, BodyPublishers.noBody());
+        return send(api -> api.get(path));
     }
 
     public JsonNode post(String path, JsonNode body) throws IOException {
-        return send("POST", path, BodyPublishers.ofByteArray(Json.write(body)));
+        return send(api -> api.post(path).body(RestRequest.JSON, body));
     }
 
     public JsonNode put(String path, JsonNode body) throws IOException {
-        return send("PUT", path, BodyPublishers.ofByteArray(Json.write(body)));
+        return send(api -> api.request("PUT", path).body(RestRequest.JSON, body));
     }
 
     /** Merges these fields into an object. */
     public JsonNode merge(String path, JsonNode fields) throws IOException {
-        return send("PATCH", path, "application/merge-patch+json", BodyPublishers.ofByteArray(Json.write(fields)));
+        return send(api -> api.patch(path).body(RestRequest.MERGE_PATCH, fields));
     }
 
     JsonNode delete(String path) throws IOException {
-        return send("DELETE", path, BodyPublishers.noBody());
-    }
-
-    private JsonNode send(String method, String path, BodyPublisher body) throws IOException {
-        return send(method, path, "application/json", body);
+        return send(api -> api.delete(path));
     }
 
     /** @throws ApiException if the API refuses */
-    private JsonNode send(String method, String path, String type, BodyPublisher body) throws IOException {
-        try (ApiHttpClient http = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
-            ApiAnswer answer =
-                    http.ask(HttpRequest.newBuilder(credentials.server().resolve(path))
-                            .header("Content-Type", type)
-                            .method(method, body));
+    private JsonNode send(Function<RestClient, RestRequest> request) throws IOException {
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+            RestResponse answer = request.apply(api).send();
             if (!answer.ok()) {
                 throw ApiException.fromStatus(answer.body());
             }

@@ -5,24 +5,20 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.pki.Egress;
 import dev.troupe.pki.PublicKeyHash;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Sends this machine's request to join a cluster. */
@@ -61,7 +57,7 @@ final class JoinClient {
     private static final class NotYet extends IOException {
         private static final long serialVersionUID = 1L;
 
-        NotYet(String message, @Nullable IOException cause) {
+        NotYet(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }
@@ -87,37 +83,36 @@ final class JoinClient {
 
     private Admitted askOnce(JoinRequest request) throws IOException, InterruptedException {
         PinnedCaTrustManager trust = new PinnedCaTrustManager(hashes);
-        HttpResponse<String> response = send(request, trust);
-        if (LATER.contains(response.statusCode())) {
+        RestResponse response = send(request, trust);
+        if (LATER.contains(response.status())) {
             throw new NotYet(refusal(response), null);
         }
-        if (response.statusCode() != CREATED) {
+        if (response.status() != CREATED) {
             throw new IOException(refusal(response));
         }
-        NodeCredentials admission = NodeCredentials.read(Json.read(response.body()));
+        NodeCredentials admission = NodeCredentials.read(Json.read(response.bytes()));
         return new Admitted(admission, trust.found().orElseThrow(() -> new IOException("the server sent no CA")));
     }
 
-    private HttpResponse<String> send(JoinRequest request, PinnedCaTrustManager trust)
+    private RestResponse send(JoinRequest request, PinnedCaTrustManager trust)
             throws IOException, InterruptedException {
-        HttpClient client = HttpClient.newBuilder()
-                .sslContext(context(trust))
-                .version(HttpClient.Version.HTTP_1_1)
+        RestClient client = RestClient.builder(server.uri(""), Egress.context(trust))
                 .connectTimeout(CONNECT_TIMEOUT)
+                .responseTimeout(TIMEOUT)
+                .bearerToken(token.text())
                 .build();
         try (client) {
-            return client.send(
-                    HttpRequest.newBuilder(server.uri(JoinRequest.PATH))
-                            .timeout(TIMEOUT)
-                            .header("Authorization", "Bearer " + token.text())
-                            .header("Content-Type", "application/json")
-                            .POST(BodyPublishers.ofByteArray(Json.write(request.toJson())))
-                            .build(),
-                    BodyHandlers.ofString());
+            return client.post(JoinRequest.PATH)
+                    .body(RestRequest.JSON, request.toJson())
+                    .sendInterruptibly();
         } catch (IOException e) {
-            throw e instanceof ConnectException || e instanceof HttpConnectTimeoutException
-                    ? new NotYet("nothing answers at " + server + "; is the first node started, and its port open?", e)
-                    : new IOException(reason(e), e);
+            if (e instanceof ConnectException || e instanceof HttpConnectTimeoutException) {
+                // The client's own message would name the address a second time.
+                Throwable why = e instanceof ConnectException ? e.getCause() : e;
+                throw new NotYet(
+                        "nothing answers at " + server + "; is the first node started, and its port open?", why);
+            }
+            throw new IOException(reason(e), e);
         }
     }
 
@@ -130,29 +125,19 @@ final class JoinClient {
         return "cannot talk to " + server + ": " + Failures.text(failure);
     }
 
-    private String refusal(HttpResponse<String> response) {
-        if (response.statusCode() == UNAUTHORIZED) {
+    private String refusal(RestResponse response) {
+        if (response.status() == UNAUTHORIZED) {
             return "the cluster at " + server + " does not accept the token " + token.id()
                     + ": it has expired, was deleted, or never existed. Create another on a control node:"
                     + " troupe token create --print-join-command";
         }
         try {
-            JsonNode body = Json.read(response.body());
+            JsonNode body = Json.read(response.bytes());
             ApiException status = ApiException.fromStatus(body);
             return "the cluster at " + server + " refuses: " + status.text() + " (" + status.code() + " "
                     + status.reason() + ")";
         } catch (UncheckedIOException notJson) {
-            return "the server at " + server + " answers " + response.statusCode() + ": it is not a Troupe server";
-        }
-    }
-
-    private static SSLContext context(PinnedCaTrustManager trust) {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {trust}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK has no TLS", e);
+            return "the server at " + server + " answers " + response.status() + ": it is not a Troupe server";
         }
     }
 }

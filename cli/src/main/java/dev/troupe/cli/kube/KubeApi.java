@@ -2,13 +2,12 @@ package dev.troupe.cli.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.ApiAnswer;
-import dev.troupe.cli.client.ApiHttpClient;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,46 +22,40 @@ final class KubeApi implements AutoCloseable {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int UNAVAILABLE = 503;
 
-    private final Credentials credentials;
     private final Consumer<String> say;
-    private final ApiHttpClient http;
+    private final RestClient api;
     private final Map<String, JsonNode> resources = new HashMap<>();
 
     /** @param say receives the server's warnings, a line each */
     KubeApi(Credentials credentials, Consumer<String> say) {
-        this.credentials = credentials;
+
         this.say = say;
-        this.http = new ApiHttpClient(credentials.tls(), TIMEOUT);
+        this.api =
+                credentials.client().timeout(TIMEOUT).accept(RestRequest.JSON).build();
     }
 
-    ApiAnswer get(String path) {
-        return send(request(path).GET());
+    RestResponse get(String path) {
+        return send(api.get(path));
     }
 
-    ApiAnswer create(String collection, JsonNode object) {
-        return send(request(collection + "?fieldValidation=Strict")
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofByteArray(Json.write(object))));
+    RestResponse create(String collection, JsonNode object) {
+        return send(api.post(collection + "?fieldValidation=Strict").body(RestRequest.JSON, object));
     }
 
     /** Creates an object, or changes an existing one so that it has all these fields. */
-    ApiAnswer apply(String path, JsonNode object) {
-        return send(request(path + "?fieldManager=troupe-kube&force=true&fieldValidation=Strict")
-                .header("Content-Type", "application/apply-patch+yaml")
-                .method("PATCH", BodyPublishers.ofByteArray(Json.write(object))));
+    RestResponse apply(String path, JsonNode object) {
+        return send(api.patch(path + "?fieldManager=troupe-kube&force=true&fieldValidation=Strict")
+                .body(RestRequest.APPLY_PATCH, object));
     }
 
     /** @param patch a merge patch */
-    ApiAnswer patch(String path, JsonNode patch) {
-        return send(request(path)
-                .header("Content-Type", "application/merge-patch+json")
-                .method("PATCH", BodyPublishers.ofByteArray(Json.write(patch))));
+    RestResponse patch(String path, JsonNode patch) {
+        return send(api.patch(path).body(RestRequest.MERGE_PATCH, patch));
     }
 
     /** @param parts whether everything that it owns is deleted before it */
-    ApiAnswer delete(String path, boolean parts) {
-        return send(
-                request(path + (parts ? "?propagationPolicy=Foreground" : "")).DELETE());
+    RestResponse delete(String path, boolean parts) {
+        return send(api.delete(path + (parts ? "?propagationPolicy=Foreground" : "")));
     }
 
     /** The objects of a collection; none if it does not exist. */
@@ -92,17 +85,13 @@ final class KubeApi implements AutoCloseable {
                 manifest + ": the cluster has no kind " + manifest.kind() + " in " + manifest.apiVersion());
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(credentials.server().resolve(path)).header("Accept", "application/json");
-    }
-
-    private ApiAnswer send(HttpRequest.Builder request) {
+    private RestResponse send(RestRequest request) {
         try {
             for (int attempt = 1; ; attempt++) {
-                ApiAnswer answer = http.ask(request);
+                RestResponse answer = request.send();
                 int status = answer.status();
                 if (attempt == ATTEMPTS || status != TOO_MANY_REQUESTS && status != UNAVAILABLE) {
-                    warnings(answer.headers().allValues("Warning"));
+                    answer.warnings().forEach(warning -> say.accept("Warning: " + warning));
                     return answer;
                 }
                 TimeUnit.SECONDS.sleep(1);
@@ -115,20 +104,8 @@ final class KubeApi implements AutoCloseable {
         }
     }
 
-    /** The text is between quotes, after a code and an agent. */
-    private void warnings(List<String> headers) {
-        for (String header : headers) {
-            int quote = header.indexOf('"');
-            say.accept("Warning: "
-                    + (quote < 0
-                            ? header
-                            : header.substring(quote + 1, Math.max(quote + 1, header.lastIndexOf('"')))
-                                    .replace("\\\"", "\"")));
-        }
-    }
-
     @Override
     public void close() {
-        http.close();
+        api.close();
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.ApiAnswer;
+import dev.troupe.pki.client.RestResponse;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -84,7 +84,7 @@ final class KubePlayer {
                 && api.get(target.path()).ok()) {
             return target;
         }
-        ApiAnswer answer = (isNew
+        RestResponse answer = (isNew
                         ? api.create(target.collection(), target.object())
                         : api.apply(target.path(), target.object()))
                 .orThrow(target);

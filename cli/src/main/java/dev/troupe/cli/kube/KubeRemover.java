@@ -2,7 +2,7 @@ package dev.troupe.cli.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.ApiAnswer;
+import dev.troupe.pki.client.RestResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ final class KubeRemover {
         List<String> pods = new ArrayList<>();
         List<ManifestTarget> deleted = new ArrayList<>();
         for (ManifestTarget target : workloads) {
-            ApiAnswer answer = api.get(target.path());
+            RestResponse answer = api.get(target.path());
             if (answer.ok()) {
                 for (JsonNode pod : NamespacePods.read(api, target.namespace()).of(answer.body())) {
                     pods.add(Json.text(pod.path("metadata"), "name"));
@@ -68,7 +68,7 @@ final class KubeRemover {
     }
 
     private boolean delete(ManifestTarget target, boolean parts) {
-        ApiAnswer answer = api.delete(target.path(), parts);
+        RestResponse answer = api.delete(target.path(), parts);
         return !answer.missing() && answer.orThrow(target).ok();
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/** The work of {@code troupe kube} in a running cluster. */
+/** The work of {@code troupe kube} in a running cluster, through {@link KubeApi}. */
 public final class KubeSession implements AutoCloseable {
     private static final String DEFAULT_NAMESPACE = "default";
     /** Below the ports of Services, and of the node's own connections. */

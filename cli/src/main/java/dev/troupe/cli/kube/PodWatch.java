@@ -1,7 +1,7 @@
 package dev.troupe.cli.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.client.ApiAnswer;
+import dev.troupe.pki.client.RestResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class PodWatch {
             Map<String, NamespacePods> namespaces = new HashMap<>();
             boolean started = true;
             for (ManifestTarget target : workloads) {
-                ApiAnswer answer = ask(target);
+                RestResponse answer = ask(target);
                 if (answer.missing()) {
                     continue; // a Job may be deleted after its end
                 }
@@ -53,8 +53,8 @@ final class PodWatch {
         }
     }
 
-    private ApiAnswer ask(ManifestTarget target) {
-        ApiAnswer answer = api.get(target.path());
+    private RestResponse ask(ManifestTarget target) {
+        RestResponse answer = api.get(target.path());
         if (stopped.getAsBoolean()) {
             throw new CancellationException();
         }
@@ -84,7 +84,7 @@ final class PodWatch {
         for (ManifestTarget target : workloads) {
             Workload kind = Workload.of(target.manifest().object()).orElseThrow();
             Polling.pause();
-            ApiAnswer answer = ask(target);
+            RestResponse answer = ask(target);
             while (!answer.missing() && !kind.hasEnded(answer.body())) {
                 Polling.pause();
                 answer = ask(target);

@@ -2,15 +2,14 @@ package dev.troupe.cli.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.ApiHttpClient;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.upgrade.UpgradeFacts.Node;
 import dev.troupe.persistence.database.SchemaState;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.server.TroupeVersion;
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,20 +32,13 @@ public final class UpgradeReader {
     public static UpgradeFacts read(
             Credentials credentials, boolean isLocal, Optional<SchemaState> schema, Predicate<String> isOtherBuild)
             throws IOException {
-        try (ApiHttpClient http = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
-            return facts(
-                    list(http, credentials, "/api/v1/nodes"),
-                    list(http, credentials, "/api/v1/pods"),
-                    isLocal,
-                    schema,
-                    isOtherBuild);
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+            return facts(list(api, "/api/v1/nodes"), list(api, "/api/v1/pods"), isLocal, schema, isOtherBuild);
         }
     }
 
-    private static JsonNode list(ApiHttpClient http, Credentials credentials, String path) throws IOException {
-        return http.ask(HttpRequest.newBuilder(credentials.server().resolve(path)))
-                .orThrow(path)
-                .body();
+    private static JsonNode list(RestClient api, String path) throws IOException {
+        return api.get(path).send().orThrow(path).body();
     }
 
     static UpgradeFacts facts(

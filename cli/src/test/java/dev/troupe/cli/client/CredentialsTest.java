@@ -9,10 +9,11 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.Pki;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,13 +66,12 @@ class CredentialsTest {
                 kubeconfig, "test", "https://127.0.0.1:" + server.getAddress().getPort(), pki);
         Credentials credentials = Credentials.read(kubeconfig);
         assertThat(credentials.authority()).isEqualTo(pki.authority().self().certificate());
-        try (ApiHttpClient client = new ApiHttpClient(credentials.tls(), Duration.ofMinutes(1))) {
-            ApiAnswer open =
-                    client.ask(HttpRequest.newBuilder(credentials.server().resolve("/open")));
+        try (RestClient client =
+                credentials.client().timeout(Duration.ofMinutes(1)).build()) {
+            RestResponse open = client.get("/open").send();
             assertThat(open.ok()).isTrue();
             assertThat(open.message()).contains("kubernetes-admin");
-            ApiAnswer closed =
-                    client.ask(HttpRequest.newBuilder(credentials.server().resolve("/closed")));
+            RestResponse closed = client.get("/closed").send();
             assertThat(closed.denied()).isTrue();
         } finally {
             server.stop(0);

@@ -64,8 +64,8 @@ class RoleRowsTest {
         X509Certificate authority =
                 CertificateAuthority.create("test", Instant.now()).self().certificate();
         Credentials credentials = new Credentials(address, authority, SSLContext.getDefault());
-        try (AdminClient api = new AdminClient(credentials, address);
-                AnonymousClient stranger = new AnonymousClient(authority)) {
+        AnonymousClient stranger = new AnonymousClient(authority);
+        try (AdminClient api = new AdminClient(credentials, address)) {
             BenchmarkRow row = RoleRows.ROWS.stream()
                     .filter(each -> each.id().equals(id))
                     .findFirst()

@@ -5,6 +5,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,9 @@ class ArchitectureTest {
     private static final Pattern WRITING = Pattern.compile(
             "java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter|copy|move)\\("
                     + "|java\\.io\\.(FileOutputStream\\.<init>|FileWriter\\.<init>|File\\.renameTo)");
+
+    private static final Pattern BUILDING_HTTP =
+            Pattern.compile("\\bHttp(Client|Request)\\.(newBuilder|newHttpClient)\\(");
 
     private static final Set<String> MAY_WRITE_DIRECTLY = Set.of(
             "DurableFiles",
@@ -152,6 +157,32 @@ class ArchitectureTest {
                 .orShould()
                 .callConstructor(ProcessBuilder.class, String[].class)
                 .check(ProductClasses.ALL);
+    }
+
+    /** Servers outside the cluster are reached through Egress, which knows the machine's proxies and CAs. */
+    @Test
+    void troupeIsCalledInOneWay() throws IOException {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("dev.troupe.pki.client", "dev.troupe.testkit..")
+                .and()
+                .doNotHaveSimpleName("Egress")
+                .should()
+                .accessTargetWhere(describe(
+                        "it builds an HTTP client or request",
+                        access -> BUILDING_HTTP
+                                .matcher(access.getTarget().getFullName())
+                                .find()))
+                .because("RestClient does that")
+                .check(ProductClasses.ALL);
+        // These tools depend on this module, so only their sources are at hand.
+        for (String tool : List.of("benchmarks", "consistency-tests")) {
+            try (Stream<Path> files = Files.walk(Path.of("../tools", tool, "src/main/java"))) {
+                assertThat(files.filter(Files::isRegularFile))
+                        .isNotEmpty()
+                        .allSatisfy(file -> assertThat(file).content().doesNotContainPattern(BUILDING_HTTP));
+            }
+        }
     }
 
     /** A file that must survive a power failure is written and renamed by DurableFiles. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.time.BackOff;
 import java.io.BufferedReader;
@@ -11,10 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +58,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     private final ScheduledExecutorService silence = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("troupe-silence").factory());
     /** The connection for requests: the one that reads the feed or, for a moment, its predecessor. */
-    private final AtomicReference<@Nullable ControlNodeConnection> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable RestClient> current = new AtomicReference<>();
 
     /** Attempts since the last connection. Only for the thread that reads the feed. */
     private int failures;
@@ -109,19 +108,16 @@ public final class ControlPlaneClient implements AutoCloseable {
     /** Posts what is not stored, such as a review, and completes with the response. Fails with an ApiException. */
     public CompletableFuture<JsonNode> create(String path, JsonNode body) {
         try {
-            ControlNodeConnection server = server();
-            HttpRequest request = server.request(path)
+            return server().post(path)
                     .timeout(HEAD_TIMEOUT)
-                    .header("Content-Type", "application/json")
-                    .POST(BodyPublishers.ofByteArray(Json.write(body)))
-                    .build();
-            return server.send(request)
+                    .body(RestRequest.JSON, body)
+                    .sendAsync()
                     .orTimeout(HEAD_TIMEOUT.multipliedBy(2).toMillis(), TimeUnit.MILLISECONDS)
                     .thenApply(response -> {
-                        if (response.statusCode() != CREATED) {
+                        if (response.status() != CREATED) {
                             throw StatusErrors.of(response);
                         }
-                        return Json.read(response.body());
+                        return Json.read(response.bytes());
                     })
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(StatusErrors.of(failure)));
         } catch (ApiException unreachable) {
@@ -130,8 +126,8 @@ public final class ControlPlaneClient implements AutoCloseable {
     }
 
     /** Throws 503 while no control node answers. */
-    private ControlNodeConnection server() {
-        ControlNodeConnection server = current.get();
+    private RestClient server() {
+        RestClient server = current.get();
         if (server == null) {
             throw ApiException.unavailable("no control node answers " + node, 1);
         }
@@ -140,15 +136,13 @@ public final class ControlPlaneClient implements AutoCloseable {
 
     private CompletableFuture<Long> committedHead() {
         try {
-            ControlNodeConnection server = server();
-            HttpRequest request = server.request(GatewayPaths.of(node, GatewayPaths.HEAD))
-                    .timeout(HEAD_TIMEOUT)
-                    .build();
-            return server.send(request).thenApply(response -> {
-                if (response.statusCode() != OK) {
+            RestRequest request =
+                    server().get(GatewayPaths.of(node, GatewayPaths.HEAD)).timeout(HEAD_TIMEOUT);
+            return request.sendAsync().thenApply(response -> {
+                if (response.status() != OK) {
                     throw StatusErrors.of(response);
                 }
-                return Json.read(response.body()).path("revision").asLong();
+                return Json.read(response.bytes()).path("revision").asLong();
             });
         } catch (ApiException unreachable) {
             return CompletableFuture.failedFuture(unreachable);
@@ -161,7 +155,7 @@ public final class ControlPlaneClient implements AutoCloseable {
         while (open) {
             List<String> all = servers.all();
             String address = all.get(Math.floorMod(next++, all.size()));
-            ControlNodeConnection server = new ControlNodeConnection(address, tls.get(), CONNECT_TIMEOUT);
+            RestClient server = ControlNodeClients.create(address, tls.get(), CONNECT_TIMEOUT);
             try {
                 listen(server);
                 LOG.info("this node's certificate was renewed, reconnecting with it");
@@ -183,28 +177,28 @@ public final class ControlPlaneClient implements AutoCloseable {
     }
 
     /** Returns when the certificate was renewed. The connection then serves requests until another one replaces it. */
-    private void listen(ControlNodeConnection server) throws IOException, InterruptedException {
-        HttpRequest request = server.request(GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast=" + feed.head())
+    private void listen(RestClient server) throws IOException, InterruptedException {
+        HttpResponse<InputStream> response = server.get(
+                        GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast=" + feed.head())
                 .timeout(FIRST_WORD)
-                .build();
-        HttpResponse<InputStream> response = server.client().send(request, BodyHandlers.ofInputStream());
+                .streamInterruptibly();
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
             if (response.statusCode() != OK) {
                 throw StatusErrors.of(response.statusCode(), String.valueOf(lines.readLine()));
             }
-            LOG.info("connected to control node {}", server.address());
+            LOG.info("connected to control node {}", server.server().getAuthority());
             failures = 0;
             heardNanos = System.nanoTime();
-            ControlNodeConnection before = current.getAndSet(server);
+            RestClient before = current.getAndSet(server);
             if (before != null) {
-                silence.schedule(before::retire, LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
+                silence.schedule(before::closeWhenIdle, LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
             }
             feed.begin();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 heardNanos = System.nanoTime();
                 feed.take(line);
-                if (!server.shows(tls.get())) {
+                if (!server.uses(tls.get())) {
                     return;
                 }
             }
@@ -213,9 +207,11 @@ public final class ControlPlaneClient implements AutoCloseable {
     }
 
     private void cutWhatIsSilent() {
-        ControlNodeConnection server = current.get();
+        RestClient server = current.get();
         if (server != null && System.nanoTime() - heardNanos > SILENCE_NANOS) {
-            LOG.info("control node {} does not respond, closing the connection", server.address());
+            LOG.info(
+                    "control node {} does not respond, closing the connection",
+                    server.server().getAuthority());
             server.close();
             current.compareAndSet(server, null);
         }
@@ -225,7 +221,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     public void close() {
         open = false;
         silence.shutdownNow();
-        ControlNodeConnection server = current.get();
+        RestClient server = current.get();
         if (server != null) {
             server.close();
         }

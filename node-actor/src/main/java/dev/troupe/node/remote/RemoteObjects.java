@@ -7,6 +7,9 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -14,63 +17,51 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A worker's access to the entities: through the public API. Every failure is an ApiException. */
 public final class RemoteObjects implements ObjectClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MULTIPLE_CHOICES = 300;
 
-    private final Supplier<ControlNodeConnection> server;
+    private final Supplier<RestClient> server;
     private final ChangeFeed feed;
 
     /** @param server throws an ApiException while there is none */
-    RemoteObjects(Supplier<ControlNodeConnection> server, ChangeFeed feed) {
+    RemoteObjects(Supplier<RestClient> server, ChangeFeed feed) {
         this.server = server;
         this.feed = feed;
     }
 
     @Override
     public CompletionStage<StoredObject> get(ResourceKey key) {
-        return send(path(key, ""), builder -> builder.GET()).thenApply(body -> stored(key, body));
+        return send(api -> api.get(path(key, ""))).thenApply(body -> stored(key, body));
     }
 
     @Override
     public CompletionStage<WriteResponse> write(WriteRequest request) {
         return switch (request) {
             case WriteRequest.Create create ->
-                send(
-                                collection(create.key()) + query(create.options()),
-                                builder -> builder.header("Content-Type", "application/json")
-                                        .POST(BodyPublishers.ofByteArray(Json.write(create.object()))))
+                send(api -> api.post(collection(create.key()) + query(create.options()))
+                                .body(RestRequest.JSON, create.object()))
                         .thenApply(body -> written(create.key(), body, WriteResponse.Outcome.CREATED));
             case WriteRequest.Update update ->
-                send(
-                                path(update.key(), update.subresource()) + query(update.options()),
-                                builder -> builder.header("Content-Type", "application/json")
-                                        .method(
-                                                update.subresource().equals("token") ? "POST" : "PUT",
-                                                BodyPublishers.ofByteArray(Json.write(update.object()))))
+                send(api -> api.request(
+                                        update.subresource().equals("token") ? "POST" : "PUT",
+                                        path(update.key(), update.subresource()) + query(update.options()))
+                                .body(RestRequest.JSON, update.object()))
                         .thenApply(body -> written(update.key(), body, WriteResponse.Outcome.CHANGED));
             case WriteRequest.Patch patch ->
-                send(
-                                path(patch.key(), patch.subresource()) + query(patch.options()),
-                                builder -> builder.header("Content-Type", mediaType(patch.type()))
-                                        .method("PATCH", BodyPublishers.ofByteArray(patch.body())))
+                send(api -> api.patch(path(patch.key(), patch.subresource()) + query(patch.options()))
+                                .body(mediaType(patch.type()), patch.body()))
                         .thenApply(body -> written(patch.key(), body, WriteResponse.Outcome.CHANGED));
             case WriteRequest.Delete delete ->
-                send(
-                                path(delete.key(), ""),
-                                builder -> builder.header("Content-Type", "application/json")
-                                        .method("DELETE", BodyPublishers.ofByteArray(Json.write(options(delete)))))
+                send(api -> api.delete(path(delete.key(), "")).body(RestRequest.JSON, options(delete)))
                         .thenApply(body -> deleted(delete.key(), body));
         };
     }
@@ -78,9 +69,9 @@ public final class RemoteObjects implements ObjectClient {
     private static String mediaType(WriteRequest.PatchType type) {
         return switch (type) {
             case JSON -> "application/json-patch+json";
-            case MERGE -> "application/merge-patch+json";
+            case MERGE -> RestRequest.MERGE_PATCH;
             case STRATEGIC -> "application/strategic-merge-patch+json";
-            case APPLY -> "application/apply-patch+yaml";
+            case APPLY -> RestRequest.APPLY_PATCH;
         };
     }
 
@@ -98,18 +89,12 @@ public final class RemoteObjects implements ObjectClient {
         return options;
     }
 
-    private interface Method {
-        HttpRequest.Builder apply(HttpRequest.Builder builder);
-    }
-
-    private CompletableFuture<JsonNode> send(String path, Method method) {
+    private CompletableFuture<JsonNode> send(Function<RestClient, RestRequest> request) {
         try {
-            ControlNodeConnection chosen = server.get();
-            HttpRequest request = method.apply(chosen.request(path))
-                    .header("Accept", "application/json")
+            return request.apply(server.get())
+                    .accept(RestRequest.JSON)
                     .timeout(TIMEOUT)
-                    .build();
-            return chosen.send(request)
+                    .sendAsync()
                     .thenApply(RemoteObjects::body)
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(StatusErrors.of(failure)));
         } catch (ApiException unreachable) {
@@ -117,11 +102,11 @@ public final class RemoteObjects implements ObjectClient {
         }
     }
 
-    private static JsonNode body(HttpResponse<byte[]> response) {
-        if (response.statusCode() >= MULTIPLE_CHOICES) {
+    private static JsonNode body(RestResponse response) {
+        if (!response.ok()) {
             throw StatusErrors.of(response);
         }
-        return Json.read(response.body());
+        return Json.read(response.bytes());
     }
 
     private static String query(WriteOptions options) {

@@ -4,16 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.pki.client.RestResponse;
 import java.io.UncheckedIOException;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 
 /** Turns a control node's error responses into exceptions. */
 final class StatusErrors {
     private StatusErrors() {}
 
-    static ApiException of(HttpResponse<byte[]> response) {
-        return of(response.statusCode(), new String(response.body(), StandardCharsets.UTF_8));
+    static ApiException of(RestResponse response) {
+        return of(response.status(), response.text());
     }
 
     static ApiException of(int code, String body) {

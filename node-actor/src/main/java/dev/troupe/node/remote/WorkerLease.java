@@ -3,11 +3,10 @@ package dev.troupe.node.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.node.LocalNodeLease;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ public final class WorkerLease implements AutoCloseable {
     private final Supplier<SSLContext> tls;
     private final Duration timeout;
     private final LongConsumer renewed;
-    private final Map<String, ControlNodeConnection> connections = new ConcurrentHashMap<>();
+    private final Map<String, RestClient> connections = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("troupe-lease").factory());
     private int preferred;
@@ -104,9 +103,9 @@ public final class WorkerLease implements AutoCloseable {
             String address = all.get(Math.floorMod(preferred, all.size()));
             long askedAt = lease.now();
             try {
-                HttpResponse<byte[]> response = ask(address, "POST");
-                if (response.statusCode() == OK) {
-                    granted(askedAt, Json.read(response.body()));
+                RestResponse response = ask(address, "POST");
+                if (response.status() == OK) {
+                    granted(askedAt, Json.read(response.bytes()));
                     return;
                 }
                 failures.add(address + ": " + StatusErrors.of(response).text());
@@ -138,26 +137,22 @@ public final class WorkerLease implements AutoCloseable {
         slowness = 1;
     }
 
-    private HttpResponse<byte[]> ask(String address, String method)
+    private RestResponse ask(String address, String method)
             throws InterruptedException, ExecutionException, TimeoutException {
         Duration limit = timeout.multipliedBy(slowness);
         SSLContext current = tls.get();
-        ControlNodeConnection server = connections.get(address);
-        if (server == null || !server.shows(current)) {
+        RestClient server = connections.get(address);
+        if (server == null || !server.uses(current)) {
             drop(address);
-            server = new ControlNodeConnection(address, current, limit);
+            server = ControlNodeClients.create(address, current, limit);
             connections.put(address, server);
         }
-        HttpRequest request = server.request(path)
-                .timeout(limit)
-                .method(method, BodyPublishers.noBody())
-                .build();
-        return server.send(request).get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        return server.request(method, path).timeout(limit).sendAsync().get(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Closes a connection that failed: a hanging one would hang again. */
     private void drop(String address) {
-        ControlNodeConnection server = connections.remove(address);
+        RestClient server = connections.remove(address);
         if (server != null) {
             server.close();
         }
@@ -189,7 +184,7 @@ public final class WorkerLease implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            connections.values().forEach(ControlNodeConnection::close);
+            connections.values().forEach(RestClient::close);
         }
     }
 }

@@ -50,7 +50,7 @@ final class KillBenchmark implements Callable<Integer> {
                 String victim = cluster.nodeNames().get(run % nodes);
                 // The API's shared address may be on the failed node.
                 ApiClient other = cluster.client(cluster.nodeNames().get((run + 1) % nodes))
-                        .within(ANSWER);
+                        .withTimeout(ANSWER);
                 long begin = System.nanoTime();
                 CompletableFuture<Void> killed = CompletableFuture.runAsync(() -> cluster.kill(victim));
                 await(other, "/api/v1/nodes/" + victim, node -> !isReady(node));

@@ -26,7 +26,7 @@ final class RecoveryTimes {
      */
     static String afterKill(BenchCluster cluster, List<String> pods, int callers) throws Exception {
         cluster.killNodes();
-        ApiClient client = cluster.client().within(ANSWER);
+        ApiClient client = cluster.client().withTimeout(ANSWER);
         long begin = System.nanoTime();
         CompletableFuture<Long> written = CompletableFuture.supplyAsync(() -> awaitWrite(client));
         CompletableFuture<Long> awake = written.thenApply(first -> awaitPods(client, pods, callers));

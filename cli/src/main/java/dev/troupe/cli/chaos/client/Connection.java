@@ -3,32 +3,30 @@ package dev.troupe.cli.chaos.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /** Sends requests to one server until it fails, and then to the next. Used by one thread. */
 public final class Connection implements AutoCloseable {
-    private static final Duration CONNECT = Duration.ofSeconds(1);
-    private static final Duration ANSWER = Duration.ofSeconds(4);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
     private static final long LOOK_EVERY_MILLIS = 100;
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
 
-    private final HttpClient http;
+    private final RestClient client;
     private final List<URI> servers;
     private final Availability availability = new Availability();
     private int current;
@@ -47,11 +45,11 @@ public final class Connection implements AutoCloseable {
     public Connection(SSLContext tls, List<URI> servers, int first) {
         this.servers = List.copyOf(servers);
         this.current = Math.floorMod(first, servers.size());
-        this.http = HttpClient.newBuilder()
-                .sslContext(tls)
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT)
-                .executor(Executors.newVirtualThreadPerTaskExecutor())
+        this.client = RestClient.builder(server(), tls)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .responseTimeout(RESPONSE_TIMEOUT)
+                .accept(RestRequest.JSON)
+                .virtualThreads()
                 .build();
     }
 
@@ -96,24 +94,24 @@ public final class Connection implements AutoCloseable {
 
     /** Sends a request without a body. Empty if no server answered; then the next request goes to another server. */
     public Optional<Reply> send(String method, String path) throws InterruptedException {
-        return send(request(path).method(method, BodyPublishers.noBody()));
+        return send(request(method, path));
     }
 
     /** As {@link #send(String, String)}, with a body. */
     public Optional<Reply> send(String method, String path, String contentType, String body)
             throws InterruptedException {
-        return send(request(path).header("Content-Type", contentType).method(method, BodyPublishers.ofString(body)));
+        return send(request(method, path).body(contentType, body));
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(server().resolve(path)).timeout(ANSWER).header("Accept", "application/json");
+    private RestRequest request(String method, String path) {
+        return client.at(server()).request(method, path);
     }
 
-    private Optional<Reply> send(HttpRequest.Builder request) throws InterruptedException {
+    private Optional<Reply> send(RestRequest request) throws InterruptedException {
         long begin = System.nanoTime();
         try {
-            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-            Reply reply = new Reply(response.statusCode(), response.body());
+            RestResponse response = request.sendInterruptibly();
+            Reply reply = new Reply(response.status(), response.text());
             availability.add(begin, System.nanoTime(), reply.isPage());
             return Optional.of(reply);
         } catch (IOException unanswered) {
@@ -164,11 +162,11 @@ public final class Connection implements AutoCloseable {
 
     /** Opens a streaming response. */
     public HttpResponse<InputStream> open(String path) throws IOException, InterruptedException {
-        return http.send(request(path).build(), BodyHandlers.ofInputStream());
+        return request("GET", path).streamInterruptibly();
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+        client.close();
     }
 }

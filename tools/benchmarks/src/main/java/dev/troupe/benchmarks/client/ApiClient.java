@@ -1,27 +1,29 @@
 package dev.troupe.benchmarks.client;
 
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
-/** Sends requests to any Kubernetes API, over HTTP/1.1 with one connection for each caller. */
+/**
+ * The requests of benchmarks to any Kubernetes API, over HTTP/1.1 with one connection for each caller. Responses stay
+ * unparsed, and refusals are thrown.
+ */
 public final class ApiClient {
     /** The usual media type. */
-    public static final String JSON = "application/json";
+    public static final String JSON = RestRequest.JSON;
 
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern REVISION = Pattern.compile("\"resourceVersion\"\\s*:\\s*\"(\\d+)\"");
     private static final int MAX_SHOWN_CHARS = 200;
@@ -29,11 +31,9 @@ public final class ApiClient {
     private static final int CONFLICT = 409;
     private static final int FIRST_FAILURE = 400;
 
-    private final URI server;
-    private final HttpClient http;
+    private final RestClient client;
     private final Duration timeout;
     private final String accept;
-    private final String token;
 
     public ApiClient(Credentials credentials) {
         this(credentials.server(), credentials.tls(), "");
@@ -46,39 +46,34 @@ public final class ApiClient {
 
     private ApiClient(URI server, SSLContext tls, String token) {
         this(
-                server,
-                HttpClient.newBuilder()
-                        .sslContext(tls)
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(Duration.ofSeconds(5))
-                        .executor(Executors.newVirtualThreadPerTaskExecutor())
+                RestClient.builder(server, tls)
+                        .connectTimeout(CONNECT_TIMEOUT)
+                        .virtualThreads()
+                        .bearerToken(token)
                         .build(),
                 TIMEOUT,
-                JSON,
-                token);
+                JSON);
     }
 
-    private ApiClient(URI server, HttpClient http, Duration timeout, String accept, String token) {
-        this.accept = accept;
-        this.server = server;
-        this.http = http;
+    private ApiClient(RestClient client, Duration timeout, String accept) {
+        this.client = client;
         this.timeout = timeout;
-        this.token = token;
+        this.accept = accept;
     }
 
     /** The same client with this timeout for responses. */
-    public ApiClient within(Duration answer) {
-        return new ApiClient(server, http, answer, accept, token);
+    public ApiClient withTimeout(Duration responseTimeout) {
+        return new ApiClient(client, responseTimeout, accept);
     }
 
     /** The same client, which requests responses in this media type. */
     public ApiClient accepting(String mediaType) {
-        return new ApiClient(server, http, timeout, mediaType, token);
+        return new ApiClient(client, timeout, mediaType);
     }
 
     /** Reads a response of any format and size; returns its number of bytes. */
     public long read(String path) throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = http.send(request(path).GET().build(), BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = request("GET", path).streamInterruptibly();
         try (InputStream body = response.body()) {
             if (response.statusCode() >= FIRST_FAILURE) {
                 throw new Refused(
@@ -90,28 +85,26 @@ public final class ApiClient {
     }
 
     public String get(String path) throws IOException, InterruptedException {
-        return send(request(path).GET());
+        return send(request("GET", path));
     }
 
     /** @param json the object to create */
     public String create(String path, String json) throws IOException, InterruptedException {
-        return send(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
+        return send(request("POST", path).body(JSON, json));
     }
 
     /** Sends a request without a body and without a timeout. */
     public String post(String path) throws IOException, InterruptedException {
-        return send(endless(path).POST(BodyPublishers.noBody()));
+        return send(request("POST", path).withoutTimeout());
     }
 
     /** @param json a merge patch */
     public String patch(String path, String json) throws IOException, InterruptedException {
-        return send(request(path)
-                .header("Content-Type", "application/merge-patch+json")
-                .method("PATCH", BodyPublishers.ofString(json)));
+        return send(request("PATCH", path).body(RestRequest.MERGE_PATCH, json));
     }
 
     public String delete(String path) throws IOException, InterruptedException {
-        return send(request(path).DELETE());
+        return send(request("DELETE", path));
     }
 
     /**
@@ -119,12 +112,10 @@ public final class ApiClient {
      *
      * @param body empty for none
      */
-    public HttpResponse<String> exchange(String method, String path, String contentType, String body)
+    public RestResponse exchange(String method, String path, String contentType, String body)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = body.isEmpty()
-                ? request(path).method(method, BodyPublishers.noBody())
-                : request(path).header("Content-Type", contentType).method(method, BodyPublishers.ofString(body));
-        return http.send(request.build(), BodyHandlers.ofString());
+        RestRequest request = request(method, path);
+        return (body.isEmpty() ? request : request.body(contentType, body)).sendInterruptibly();
     }
 
     /** Creates an object unless it exists. */
@@ -160,27 +151,21 @@ public final class ApiClient {
         return matcher.group(1);
     }
 
-    HttpClient http() {
-        return http;
+    /** Opens a response that streams, without a timeout. */
+    HttpResponse<InputStream> stream(String path) throws IOException, InterruptedException {
+        return request("GET", path).withoutTimeout().streamInterruptibly();
     }
 
-    HttpRequest.Builder request(String path) {
-        return endless(path).timeout(timeout);
+    private RestRequest request(String method, String path) {
+        return client.request(method, path).accept(accept).timeout(timeout);
     }
 
-    /** Without the client's own timeout, for streaming responses. */
-    HttpRequest.Builder endless(String path) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(server.resolve(path)).header("Accept", accept);
-        return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
-    }
-
-    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-        if (response.statusCode() >= FIRST_FAILURE) {
-            throw new Refused(response.statusCode(), shown(response.body()));
+    private static String send(RestRequest request) throws IOException, InterruptedException {
+        RestResponse response = request.sendInterruptibly();
+        if (response.status() >= FIRST_FAILURE) {
+            throw new Refused(response.status(), shown(response.text()));
         }
-        return response.body();
+        return response.text();
     }
 
     private static String shown(String body) {

@@ -1,20 +1,16 @@
 package dev.troupe.benchmarks.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
+import dev.troupe.pki.KubeconfigContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.util.Base64;
 import java.util.Collection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -40,58 +36,23 @@ public record ClusterAccess(
 
     /** @throws IOException if the file is missing or incomplete, or the user needs a plugin or a password */
     public static ClusterAccess read(Path kubeconfig) throws IOException {
-        JsonNode config = new YAMLMapper().readTree(kubeconfig.toFile());
-        JsonNode context = named(config, "context", Json.text(config, "current-context"));
-        JsonNode cluster = named(config, "cluster", Json.text(context, "cluster"));
-        JsonNode user = named(config, "user", Json.text(context, "user"));
-        String token = user.has("tokenFile")
-                ? Files.readString(sibling(kubeconfig, Json.text(user, "tokenFile")))
-                        .strip()
-                : Json.text(user, "token");
-        byte[] authority = content(kubeconfig, cluster, "certificate-authority");
-        byte[] certificate = content(kubeconfig, user, "client-certificate");
-        byte[] key = content(kubeconfig, user, "client-key");
-        if (authority.length == 0) {
-            throw new IOException(kubeconfig + " has no certificate-authority for its current cluster");
-        }
-        if (token.isEmpty() && (certificate.length == 0 || key.length == 0)) {
-            throw new IOException(kubeconfig + " has neither a token nor a certificate for its current user");
-        }
         try {
-            SSLContext tls = SSLContext.getInstance("TLS");
-            TrustManagerFactory trust = trusting(authority);
-            KeyManagerFactory keys = token.isEmpty() ? presenting(certificate, key) : null;
-            tls.init(keys == null ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return new ClusterAccess(URI.create(Json.text(cluster, "server")), tls, token, trust, keys);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new IOException("cannot use the certificates in " + kubeconfig + ": " + Failures.text(e), e);
-        }
-    }
-
-    /** The entry of that name in the list of clusters, contexts or users. */
-    private static JsonNode named(JsonNode config, String kind, String name) throws IOException {
-        for (JsonNode entry : config.path(kind + "s")) {
-            if (Json.text(entry, "name").equals(name)) {
-                return entry.path(kind);
+            KubeconfigContext context = KubeconfigContext.current(kubeconfig);
+            String token = context.token();
+            if (token.isEmpty() && !context.hasCertificate()) {
+                throw new IOException(kubeconfig + " has neither a token nor a certificate for its current user");
             }
+            SSLContext tls = SSLContext.getInstance("TLS");
+            TrustManagerFactory trust = trusting(context.authorityPem());
+            KeyManagerFactory keys = token.isEmpty() ? presenting(context.certificatePem(), context.keyPem()) : null;
+            tls.init(keys == null ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return new ClusterAccess(context.server(), tls, token, trust, keys);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("cannot use " + kubeconfig + ": " + Failures.text(e), e);
         }
-        throw new IOException("the kubeconfig has no " + kind + " \"" + name + '"');
     }
 
-    /** The content of a field: from its variant with data, or from a file; empty without both. */
-    private static byte[] content(Path kubeconfig, JsonNode parent, String field) throws IOException {
-        String data = Json.text(parent, field + "-data");
-        String file = Json.text(parent, field);
-        return !data.isEmpty()
-                ? Base64.getDecoder().decode(data)
-                : file.isEmpty() ? new byte[0] : Files.readAllBytes(sibling(kubeconfig, file));
-    }
-
-    private static Path sibling(Path kubeconfig, String file) {
-        return kubeconfig.toAbsolutePath().resolveSibling(file);
-    }
-
-    private static TrustManagerFactory trusting(byte[] authority) throws GeneralSecurityException, IOException {
+    private static TrustManagerFactory trusting(String authority) throws GeneralSecurityException, IOException {
         KeyStore trusted = emptyStore();
         for (Certificate certificate : certificates(authority)) {
             trusted.setCertificateEntry("authority-" + trusted.size(), certificate);
@@ -101,12 +62,12 @@ public record ClusterAccess(
         return factory;
     }
 
-    private static KeyManagerFactory presenting(byte[] certificate, byte[] key)
+    private static KeyManagerFactory presenting(String certificate, String key)
             throws GeneralSecurityException, IOException {
         KeyStore own = emptyStore();
         own.setKeyEntry(
                 "user",
-                PrivateKeyPem.parse(new String(key, StandardCharsets.US_ASCII)),
+                PrivateKeyPem.parse(key),
                 NO_PASSWORD,
                 certificates(certificate).toArray(Certificate[]::new));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -121,7 +82,8 @@ public record ClusterAccess(
         return store;
     }
 
-    private static Collection<? extends Certificate> certificates(byte[] pem) throws GeneralSecurityException {
-        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem));
+    private static Collection<? extends Certificate> certificates(String pem) throws GeneralSecurityException {
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
     }
 }

@@ -6,9 +6,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
@@ -44,11 +42,8 @@ public final class Watch implements AutoCloseable {
     public static Watch open(ApiClient client, String path, BiPredicate<String, String> wanted)
             throws IOException, InterruptedException {
         String revision = ApiClient.revision(client.get(path + "?limit=1"));
-        HttpResponse<InputStream> response = client.http()
-                .send(
-                        client.endless(path + "?watch=1&timeoutSeconds=3600&resourceVersion=" + revision)
-                                .build(),
-                        BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response =
+                client.stream(path + "?watch=1&timeoutSeconds=3600&resourceVersion=" + revision);
         if (response.statusCode() >= FIRST_FAILURE) {
             throw new IOException("the watch was refused: HTTP " + response.statusCode());
         }
@@ -61,10 +56,8 @@ public final class Watch implements AutoCloseable {
     public static Watch openProtobuf(ApiClient client, String path, Predicate<String> wanted)
             throws IOException, InterruptedException {
         String revision = ApiClient.revision(client.get(path + "?limit=1"));
-        HttpRequest request = client.accepting(ProtobufFrames.MEDIA_TYPE)
-                .endless(path + "?watch=1&timeoutSeconds=3600&resourceVersion=" + revision)
-                .build();
-        HttpResponse<InputStream> response = client.http().send(request, BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = client.accepting(ProtobufFrames.MEDIA_TYPE).stream(
+                path + "?watch=1&timeoutSeconds=3600&resourceVersion=" + revision);
         if (response.statusCode() >= FIRST_FAILURE) {
             throw new IOException("the watch was refused: HTTP " + response.statusCode());
         }

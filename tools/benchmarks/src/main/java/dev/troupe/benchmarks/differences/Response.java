@@ -3,17 +3,17 @@ package dev.troupe.benchmarks.differences;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.Json;
-import java.net.http.HttpResponse;
+import dev.troupe.pki.client.RestResponse;
 import java.util.List;
 
 /** @param body a text node if it is no JSON object */
 record Response(int code, JsonNode body, List<String> warnings) {
     private static final int FIRST_FAILURE = 400;
 
-    static Response of(HttpResponse<String> response) {
-        String text = response.body();
+    static Response of(RestResponse response) {
+        String text = response.text();
         return new Response(
-                response.statusCode(),
+                response.status(),
                 text.startsWith("{") ? Json.read(text) : TextNode.valueOf(text),
                 response.headers().allValues("Warning"));
     }

@@ -1,15 +1,12 @@
 package dev.troupe.benchmarks.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.troupe.host.process.Programs;
+import dev.troupe.pki.KubeconfigContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,19 +21,13 @@ public final class CurlCrowd implements AutoCloseable {
 
     /** @param path for the requests */
     public CurlCrowd(Path kubeconfig, String path, byte[] body) throws IOException {
-        JsonNode config = new ObjectMapper(new YAMLFactory()).readTree(kubeconfig.toFile());
-        JsonNode cluster = config.path("clusters").path(0).path("cluster");
-        JsonNode user = config.path("users").path(0).path("user");
+        KubeconfigContext context = KubeconfigContext.first(kubeconfig);
         this.folder = Files.createTempDirectory("troupe-crowd"); // for its owner only
-        this.url = cluster.path("server").asText() + path;
-        Files.write(folder.resolve("ca"), decoded(cluster, "certificate-authority-data"));
-        Files.write(folder.resolve("certificate"), decoded(user, "client-certificate-data"));
-        Files.write(folder.resolve("key"), decoded(user, "client-key-data"));
+        this.url = context.server() + path;
+        Files.writeString(folder.resolve("ca"), context.authorityPem());
+        Files.writeString(folder.resolve("certificate"), context.certificatePem());
+        Files.writeString(folder.resolve("key"), context.keyPem());
         Files.write(folder.resolve("body"), body);
-    }
-
-    private static byte[] decoded(JsonNode from, String name) {
-        return Base64.getDecoder().decode(from.path(name).asText());
     }
 
     /** Sends it once from this many clients; returns the number of each status, 000 for no response. */

@@ -1,0 +1,154 @@
+package dev.troupe.pki.client;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to a server of a cluster. Thread-safe.
+ *
+ * <p>It never repeats a request and never chooses another server: only the caller knows whether that is safe. An
+ * {@link IOException} means that there is no response, so a write may have happened or not. Every response is returned,
+ * whatever its status.
+ *
+ * <pre>{@code
+ * try (RestClient api = RestClient.builder(server, tls).timeout(TIMEOUT).build()) {
+ *     JsonNode nodes = api.get("/api/v1/nodes").send().orThrow("nodes").body();
+ * }
+ * }</pre>
+ */
+public final class RestClient implements AutoCloseable {
+    private final HttpClient http;
+    private final URI server;
+    private final @Nullable Duration responseTimeout;
+    private final Map<String, String> headers;
+
+    private RestClient(HttpClient http, URI server, @Nullable Duration responseTimeout, Map<String, String> headers) {
+        this.http = http;
+        this.server = server;
+        this.responseTimeout = responseTimeout;
+        this.headers = headers;
+    }
+
+    /**
+     * Begins a client that speaks HTTP/1.1 and has no timeouts.
+     *
+     * @param server {@code https://host:port}
+     * @param tls decides which servers it trusts, and which certificate it presents
+     */
+    public static Builder builder(URI server, SSLContext tls) {
+        return new Builder(server, tls);
+    }
+
+    /** The settings of a client. */
+    public static final class Builder {
+        private final URI server;
+        private final HttpClient.Builder http;
+        private final Map<String, String> headers = new HashMap<>();
+        private @Nullable Duration responseTimeout;
+
+        private Builder(URI server, SSLContext tls) {
+            this.server = server;
+            this.http = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1);
+        }
+
+        public Builder connectTimeout(Duration timeout) {
+            http.connectTimeout(timeout);
+            return this;
+        }
+
+        /** For the status and the headers of a response; its body may take longer. */
+        public Builder responseTimeout(Duration timeout) {
+            responseTimeout = timeout;
+            return this;
+        }
+
+        /** Sets both timeouts. */
+        public Builder timeout(Duration timeout) {
+            return connectTimeout(timeout).responseTimeout(timeout);
+        }
+
+        /** With HTTP/2 all requests share one connection; with HTTP/1.1 each request in progress has its own. */
+        public Builder version(HttpClient.Version version) {
+            http.version(version);
+            return this;
+        }
+
+        /** For many clients, or many requests at once. */
+        public Builder virtualThreads() {
+            http.executor(Executors.newVirtualThreadPerTaskExecutor());
+            return this;
+        }
+
+        /** @param token empty for none */
+        public Builder bearerToken(String token) {
+            if (!token.isEmpty()) {
+                headers.put("Authorization", "Bearer " + token);
+            }
+            return this;
+        }
+
+        /** The media type of responses, unless a request names another. */
+        public Builder accept(String mediaType) {
+            headers.put("Accept", mediaType);
+            return this;
+        }
+
+        /** Connects at the first request. */
+        public RestClient build() {
+            return new RestClient(http.build(), server, responseTimeout, Map.copyOf(headers));
+        }
+    }
+
+    public URI server() {
+        return server;
+    }
+
+    /** The same client for another server. Both share their connections, and closing one closes both. */
+    public RestClient at(URI otherServer) {
+        return new RestClient(http, otherServer, responseTimeout, headers);
+    }
+
+    /** Whether it was built with this very context. A node gets a new one when its certificate is renewed. */
+    public boolean uses(SSLContext tls) {
+        return http.sslContext() == tls;
+    }
+
+    /** @param path with its query, if any */
+    public RestRequest request(String method, String path) {
+        return new RestRequest(http, method, server.resolve(path), headers, responseTimeout);
+    }
+
+    public RestRequest get(String path) {
+        return request("GET", path);
+    }
+
+    public RestRequest post(String path) {
+        return request("POST", path);
+    }
+
+    public RestRequest patch(String path) {
+        return request("PATCH", path);
+    }
+
+    public RestRequest delete(String path) {
+        return request("DELETE", path);
+    }
+
+    /** Accepts no further requests, and closes when those in progress are complete. Returns at once. */
+    public void closeWhenIdle() {
+        http.shutdown();
+    }
+
+    /** Aborts the requests in progress. */
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}
