@@ -27,8 +27,6 @@ import org.slf4j.LoggerFactory;
 
 /** The sandboxes and containers of one node's pods in the runtime. */
 record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {
-    private static final FailureLog FAILURES =
-            new FailureLog(LoggerFactory.getLogger(RuntimeListing.class), "node-agent");
 
     /** Asks the runtime, and counts what it finds in the metrics. */
     static CompletionStage<RuntimeListing> of(ContainerRuntime runtime, String nodeName) {
@@ -39,12 +37,7 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
                     AgentMetrics.listed(nodeName, sandboxes, containers);
                     return new RuntimeListing(sandboxes, containers);
                 })
-                .whenComplete((_, failure) -> {
-                    AgentMetrics.relisted(System.nanoTime() - begin);
-                    if (failure != null) {
-                        FAILURES.warn("list", "the containers", failure);
-                    }
-                });
+                .whenComplete((_, _) -> AgentMetrics.relisted(System.nanoTime() - begin));
     }
 
     /** States by id, grouped by the pod's uid. */
