@@ -6,6 +6,7 @@ singular: apiservice
 categories: [api-extensions]
 namespaced: false
 schema: io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.APIService
+updatesNeedVersion: true
 subresources:
 - {name: status, group: apiregistration.k8s.io, version: v1, kind: APIService, verbs: [get, patch, update]}
 types:

@@ -7,5 +7,6 @@ shortNames: [crd, crds]
 categories: [api-extensions]
 namespaced: false
 schema: io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition
+updatesNeedVersion: true
 subresources:
 - {name: status, group: apiextensions.k8s.io, version: v1, kind: CustomResourceDefinition, verbs: [get, patch, update]}

@@ -5,5 +5,6 @@ plural: leases
 singular: lease
 namespaced: true
 schema: io.k8s.api.coordination.v1.Lease
+updatesNeedVersion: true
 columns:
 - {name: Holder, path: "/spec/holderIdentity", type: string, description: "The identity of the current holder."}

@@ -6,3 +6,4 @@ singular: mutatingadmissionpolicy
 categories: [api-extensions]
 namespaced: false
 schema: io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicy
+updatesNeedVersion: true

@@ -6,3 +6,4 @@ singular: mutatingadmissionpolicybinding
 categories: [api-extensions]
 namespaced: false
 schema: io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicyBinding
+updatesNeedVersion: true

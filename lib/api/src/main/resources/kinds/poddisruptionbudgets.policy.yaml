@@ -6,5 +6,6 @@ singular: poddisruptionbudget
 shortNames: [pdb]
 namespaced: true
 schema: io.k8s.api.policy.v1.PodDisruptionBudget
+updatesNeedVersion: true
 subresources:
 - {name: status, group: policy, version: v1, kind: PodDisruptionBudget, verbs: [get, patch, update]}

@@ -6,3 +6,4 @@ singular: validatingadmissionpolicybinding
 categories: [api-extensions]
 namespaced: false
 schema: io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding
+updatesNeedVersion: true

@@ -6,5 +6,6 @@ singular: validatingwebhookconfiguration
 categories: [api-extensions]
 namespaced: false
 schema: io.k8s.api.admissionregistration.v1.ValidatingWebhookConfiguration
+updatesNeedVersion: true
 columns:
 - {name: Webhooks, path: "/webhooks#", type: integer, description: The number of webhooks in this configuration.}

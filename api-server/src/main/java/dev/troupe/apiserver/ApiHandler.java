@@ -228,13 +228,13 @@ final class ApiHandler {
             UserInfo caller,
             ServedResource resource) {
         HttpServerRequest request = requestContext.request();
+        Verb verb = verbs.find(info, resource);
         ObjectWarnings.ofKind(resource.kind()).forEach(requestContext::warn);
         CustomVersions custom = resource.kind().custom();
         String deprecation = custom == null ? "" : custom.deprecation(resource.version());
         if (!deprecation.isEmpty()) {
             requestContext.warn(deprecation);
         }
-        Verb verb = verbs.find(info, resource);
         if (!verb.readsBody()) {
             request.pause();
             verb.serve(apiRequest(requestContext, info, resource, caller, new byte[0]), requestContext);

@@ -234,7 +234,7 @@ final class ObjectsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "dryRun=Some|CreateOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: \"Some\": supported"
+                "dryRun=Some|CreateOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: [\"Some\"]: supported"
                         + " values: \"All\"",
                 "fieldValidation=Maybe|CreateOptions.meta.k8s.io \"\" is invalid: fieldValidation: Unsupported value:"
                         + " \"Maybe\": supported values: \"\", \"Ignore\", \"Strict\", \"Warn\"",

@@ -116,6 +116,27 @@ final class WritesTest {
     }
 
     @Test
+    void onlyTheCreatorOfAVeryLargePodOwnsWhatAdmissionAdds() throws Exception {
+        for (int length : List.of(400_000, 600_000)) {
+            String spec = CONTAINERS.replace("}]", ",'args':['" + "a".repeat(length) + "']}]");
+            JsonNode created = body(server.post(CORE + "pods", object("v1", "Pod", "large-" + length, spec)), 201);
+            assertThat(created.at("/spec/tolerations")).hasSize(2);
+            assertThat(created.at("/metadata/managedFields").toString().contains("f:tolerations"))
+                    .isEqualTo(length > 500_000);
+        }
+    }
+
+    @Test
+    void aCustomListHasItsEmptyTokenAndDiscoveryKubernetesOrder() throws Exception {
+        assertThat(body(server.get(THINGS), 200).at("/metadata/continue").textValue())
+                .isEmpty();
+        assertThat(body(server.get(CORE + "configmaps"), 200).path("metadata").has("continue"))
+                .isFalse();
+        assertThat(Json.texts(body(server.get("/apis/example.com/v1"), 200).at("/resources/0/verbs")))
+                .containsExactly("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch");
+    }
+
+    @Test
     void anAppliedObjectIsAdmittedAsACreatedOne() throws Exception {
         String pod = object("v1", "Pod", "robot", CONTAINERS.replace("]}", "],'serviceAccountName':'nobody'}"));
         assertThat(body(apply(CORE + "pods/robot", "a", pod), 403)

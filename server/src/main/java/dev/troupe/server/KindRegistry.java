@@ -36,6 +36,7 @@ import dev.troupe.workload.replicaset.ReplicaSetController;
 import dev.troupe.workload.replicaset.ReplicationManager;
 import dev.troupe.workload.statefulset.StatefulSetController;
 import dev.troupe.workload.strategy.DaemonSetStrategy;
+import dev.troupe.workload.strategy.DeploymentStrategy;
 import dev.troupe.workload.strategy.PodStrategy;
 import dev.troupe.workload.strategy.ReplicationControllerStrategy;
 import dev.troupe.workload.strategy.StatefulSetStrategy;
@@ -65,7 +66,7 @@ final class KindRegistry {
                 Map.entry(Resources.JOBS, new JobStrategy()),
                 Map.entry(Resources.CRON_JOBS, ResourceStrategy.COUNTED),
                 Map.entry(Resources.REPLICA_SETS, new WorkloadStrategy()),
-                Map.entry(Resources.DEPLOYMENTS, new WorkloadStrategy()),
+                Map.entry(Resources.DEPLOYMENTS, new DeploymentStrategy()),
                 Map.entry(Resources.POD_DISRUPTION_BUDGETS, new DisruptionBudgetStrategy()),
                 Map.entry(Resources.REPLICATION_CONTROLLERS, new ReplicationControllerStrategy()),
                 Map.entry(Resources.DAEMON_SETS, new DaemonSetStrategy()),

@@ -12,6 +12,7 @@ import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.workload.disruption.DisruptionBudgetStrategy;
 import dev.troupe.workload.job.JobStrategy;
 import dev.troupe.workload.strategy.DaemonSetStrategy;
+import dev.troupe.workload.strategy.DeploymentStrategy;
 import dev.troupe.workload.strategy.PodStrategy;
 import dev.troupe.workload.strategy.ReplicationControllerStrategy;
 import dev.troupe.workload.strategy.StatefulSetStrategy;
@@ -43,7 +44,7 @@ public final class EngineRules implements InMemoryCluster.Rules {
                 Map.entry("horizontalpodautoscalers.autoscaling", ResourceStrategy.PASSIVE),
                 Map.entry("poddisruptionbudgets.policy", new DisruptionBudgetStrategy()),
                 Map.entry("nodes", ResourceStrategy.PASSIVE),
-                Map.entry("deployments.apps", new WorkloadStrategy()));
+                Map.entry("deployments.apps", new DeploymentStrategy()));
         rules.forEach((resource, kindRules) -> {
             KindDefinition kind = Kinds.builtIn().get(resource);
             engines.put(

@@ -17,6 +17,10 @@ import java.util.List;
 
 /** Discovery in the original format: one document for the groups, for each group, and for each group version. */
 final class GroupDocuments {
+    /** In Kubernetes' order. */
+    private static final List<String> CUSTOM_VERBS =
+            List.of("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch");
+
     private final ServedResources resources;
 
     GroupDocuments(ServedResources resources) {
@@ -78,12 +82,19 @@ final class GroupDocuments {
         for (ServedResource resource : resources.all()) {
             if (resource.group().equals(group) && resource.version().equals(version)) {
                 entries.add(resource(resource));
-                resource.kind().subresources().stream()
-                        .sorted(Comparator.comparing(KindDefinition.Subresource::name))
-                        .forEach(subresource -> entries.add(subresource(resource, subresource)));
+                subresources(resource.kind()).forEach(subresource -> entries.add(subresource(resource, subresource)));
             }
         }
         return list;
+    }
+
+    /** As in Kubernetes, only those of built-in kinds are sorted. */
+    private static List<KindDefinition.Subresource> subresources(KindDefinition kind) {
+        return kind.custom() != null
+                ? kind.subresources()
+                : kind.subresources().stream()
+                        .sorted(Comparator.comparing(KindDefinition.Subresource::name))
+                        .toList();
     }
 
     private static ObjectNode resource(ServedResource resource) {
@@ -93,7 +104,7 @@ final class GroupDocuments {
                 .put("singularName", kind.singular())
                 .put("namespaced", kind.namespaced())
                 .put("kind", kind.kind());
-        addAll(entry.putArray("verbs"), resource.verbs());
+        addAll(entry.putArray("verbs"), kind.custom() == null ? resource.verbs() : CUSTOM_VERBS);
         if (!kind.shortNames().isEmpty()) {
             addAll(entry.putArray("shortNames"), kind.shortNames());
         }

@@ -44,9 +44,9 @@ final class Lists {
     private Lists() {}
 
     /** A list whose items are created now, one by one. */
-    static Body write(String apiVersion, String listKind, Page page, Function<StoredObject, byte[]> each) {
+    static Body write(ObjectNode head, Page page, Function<StoredObject, byte[]> each) {
         List<byte[]> items = page.objects().stream().map(each).toList();
-        return new ListBody<>(head(apiVersion, listKind, page), items, WRITTEN);
+        return new ListBody<>(Json.write(head), items, WRITTEN);
     }
 
     /**
@@ -54,16 +54,13 @@ final class Lists {
      *
      * @param withType whether the items have apiVersion and kind
      */
-    static Body writeStored(String apiVersion, String listKind, Page page, EmptyParts parts, boolean withType) {
-        return new ListBody<>(head(apiVersion, listKind, page), page.objects(), new Stored(parts, withType));
+    static Body writeStored(ObjectNode head, Page page, EmptyParts parts, boolean withType) {
+        return new ListBody<>(Json.write(head), page.objects(), new Stored(parts, withType));
     }
 
     /** The list without its items. */
-    private static byte[] head(String apiVersion, String listKind, Page page) {
-        return Json.write(Json.object()
-                .put("kind", listKind)
-                .put("apiVersion", apiVersion)
-                .set("metadata", metadata(page)));
+    static ObjectNode head(String apiVersion, String listKind, Page page) {
+        return Json.object().put("kind", listKind).put("apiVersion", apiVersion).set("metadata", metadata(page));
     }
 
     static ObjectNode metadata(Page page) {

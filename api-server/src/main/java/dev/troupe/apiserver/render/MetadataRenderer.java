@@ -44,7 +44,7 @@ final class MetadataRenderer implements ResponseSerializer {
         if (!ofList) {
             throw ApiException.notAcceptable("you requested " + KIND + ", but the requested object is a list");
         }
-        return Lists.write(apiVersion, KIND + "List", page, this::item);
+        return Lists.write(Lists.head(apiVersion, KIND + "List", page), page, this::item);
     }
 
     @Override

@@ -35,9 +35,14 @@ final class PlainRenderer implements ResponseSerializer {
         String kind = resource.kind().kind() + "List";
         // As in Kubernetes, only custom objects name their type in a list.
         boolean withType = resource.kind().custom() != null;
+        ObjectNode head = Lists.head(resource.apiVersion(), kind, served);
+        if (withType) {
+            // And only their lists have the token when it is empty.
+            Json.child(head, "metadata").put("continue", served.continueToken());
+        }
         return served.objects().stream().anyMatch(resource.conversion()::changes)
-                ? Lists.write(resource.apiVersion(), kind, served, withType ? this::object : this::withoutType)
-                : Lists.writeStored(resource.apiVersion(), kind, served, parts, withType);
+                ? Lists.write(head, served, withType ? this::object : this::withoutType)
+                : Lists.writeStored(head, served, parts, withType);
     }
 
     private byte[] withoutType(StoredObject object) {

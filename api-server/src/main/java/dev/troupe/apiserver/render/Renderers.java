@@ -1,7 +1,9 @@
 package dev.troupe.apiserver.render;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
+import dev.troupe.api.Json;
 import dev.troupe.api.codec.ProtobufEncoder;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.apiserver.resource.ServedResource;
@@ -15,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the format of a response from the client's {@code Accept} header. */
@@ -79,6 +82,14 @@ public final class Renderers {
         Choice choice = choice(resource, accept);
         return RenewalRenderer.over(
                 serializer(choice, resource, query, parts), resource.kind().resource(), leases);
+    }
+
+    /** Renders the Scales of a resource: as a table if the client prefers one and the kind is built in. */
+    public Function<ObjectNode, byte[]> ofScales(ServedResource resource, @Nullable String accept, Query query) {
+        Choice choice = choice(resource, accept);
+        return choice.shape() == Shape.TABLE && resource.kind().custom() == null
+                ? new TableRenderer(choice.apiVersion(), resource, TablePrinters.scale(), include(query), clock)::scale
+                : Json::write;
     }
 
     /** @throws ApiException 406 if the client accepts no format that can be streamed */

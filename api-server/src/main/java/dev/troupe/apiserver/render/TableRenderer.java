@@ -66,12 +66,26 @@ final class TableRenderer implements ResponseSerializer {
         ObjectNode row = table.putArray("rows").addObject();
         ArrayNode cells = row.putArray("cells");
         printer.columns().forEach(column -> cells.add(""));
+        attach(row, object);
+        return Json.write(table);
+    }
+
+    /** A table with one row for a Scale. */
+    byte[] scale(ObjectNode scale) {
+        ObjectNode table =
+                table(Json.object().put("resourceVersion", Json.text(scale.path("metadata"), "resourceVersion")), true);
+        ObjectNode row = table.putArray("rows").addObject();
+        row.set("cells", printer.cells(scale, clock.instant()));
+        attach(row, scale);
+        return Json.write(table);
+    }
+
+    private void attach(ObjectNode row, ObjectNode object) {
         switch (include) {
             case NONE -> row.putNull("object");
             case METADATA -> row.set("object", MetadataRenderer.partial(apiVersion, object.path("metadata")));
             case OBJECT -> row.set("object", object);
         }
-        return Json.write(table);
     }
 
     private byte[] one(ObjectNode metadata, StoredObject object, boolean columns) {

@@ -87,7 +87,7 @@ public record DeleteParameters(
         if (!policy.isEmpty()) {
             if (!POLICIES.contains(policy)) {
                 errors.add(WriteParameters.notSupported(
-                        "propagationPolicy", policy, "\"Background\", \"Foreground\", \"Orphan\", \"nil\""));
+                        "propagationPolicy", policy, "\"Foreground\", \"Background\", \"Orphan\", \"nil\""));
             }
             return policy;
         }

@@ -3,6 +3,7 @@ package dev.troupe.apiserver.request;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldValidation;
+import dev.troupe.api.Json;
 import dev.troupe.httpserver.Query;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
@@ -66,7 +67,9 @@ public final class WriteParameters {
     static boolean dryRun(List<String> values, List<FieldError> errors) {
         for (String value : values) {
             if (!value.equals("All") && !value.isEmpty()) {
-                errors.add(notSupported("dryRun", value, "\"All\""));
+                String shown = Json.mapper().valueToTree(values).toString();
+                errors.add(new FieldError(FieldError.Type.NOT_SUPPORTED, "dryRun", shown, "supported values: \"All\""));
+                break;
             }
         }
         return values.contains("All");

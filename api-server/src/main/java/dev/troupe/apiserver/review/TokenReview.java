@@ -31,15 +31,15 @@ final class TokenReview implements Review {
             throw ApiException.badRequest("token is required for TokenReview in authentication");
         }
         Optional<Tokens.Reviewed> owner = tokens.review(token, Json.texts(spec.path("audiences")));
-        ObjectNode status = Json.object().put("authenticated", owner.isPresent());
+        ObjectNode status = Json.object();
         owner.ifPresentOrElse(
                 found -> {
-                    status.set("user", WhoAmI.userInfo(found.caller()));
+                    status.put("authenticated", true).set("user", WhoAmI.userInfo(found.caller()));
                     if (!found.audiences().isEmpty()) {
                         found.audiences().forEach(status.putArray("audiences")::add);
                     }
                 },
-                () -> status.put("error", "the token is not valid"));
+                () -> status.put("error", "invalid bearer token").putObject("user"));
         question.set("status", status);
         return question;
     }

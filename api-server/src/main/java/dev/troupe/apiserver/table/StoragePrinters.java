@@ -65,6 +65,23 @@ final class StoragePrinters {
                 });
     }
 
+    /** ATTACHER, PV, NODE, ATTACHED. */
+    static TablePrinter volumeAttachment() {
+        return new CellPrinter(
+                List.of(
+                        TableColumn.objectName(),
+                        new TableColumn("Attacher", "string", "name", "The CSI driver that attaches the volume.", 0),
+                        TableColumn.text("PV", "The PersistentVolume to attach."),
+                        TableColumn.text("Node", "The node to attach the volume to."),
+                        TableColumn.flag("Attached", "Whether the volume is attached."),
+                        TableColumn.age()),
+                (cells, object) -> cells.add(PrinterFields.name(object))
+                        .add(object.at("/spec/attacher").asText())
+                        .add(object.at("/spec/source/persistentVolumeName").asText())
+                        .add(object.at("/spec/nodeName").asText())
+                        .add(object.at("/status/attached").asBoolean()));
+    }
+
     /** STORAGECLASSNAME, CAPACITY. */
     static TablePrinter csiStorageCapacity() {
         return new CellPrinter(

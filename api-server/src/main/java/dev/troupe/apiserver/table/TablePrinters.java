@@ -4,6 +4,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Resources;
 import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.select.SelectorText;
+import java.util.List;
 import java.util.Map;
 
 /** The printers of all kinds. */
@@ -35,6 +36,7 @@ public final class TablePrinters {
             Map.entry(Resources.STORAGE_CLASSES, StoragePrinters.storageClass()),
             Map.entry(Resources.CSI_DRIVERS, StoragePrinters.csiDriver()),
             Map.entry(Resources.CSI_STORAGE_CAPACITIES, StoragePrinters.csiStorageCapacity()),
+            Map.entry(Resources.VOLUME_ATTACHMENTS, StoragePrinters.volumeAttachment()),
             Map.entry(Resources.API_SERVICES, ApiServicePrinter.apiService()),
             Map.entry(Resources.FLOW_SCHEMAS, FlowControlPrinters.flowSchema()),
             Map.entry(Resources.VALIDATING_POLICIES, AdmissionPrinters.validatingPolicy()),
@@ -57,6 +59,19 @@ public final class TablePrinters {
             Map.entry(Resources.CERTIFICATE_SIGNING_REQUESTS, AccessPrinters.certificateRequest()),
             Map.entry(Resources.CONTROLLER_REVISIONS, new ControllerRevisionPrinter()),
             Map.entry("resourceclaims.resource.k8s.io", new ResourceClaimPrinter()));
+
+    /** The printer of the subresource {@code scale}. */
+    public static TablePrinter scale() {
+        return new CellPrinter(
+                List.of(
+                        TableColumn.text("Name", "The object's name, unique within its namespace."),
+                        TableColumn.number("Desired", "The desired number of replicas."),
+                        TableColumn.number("Available", "The present number of replicas."),
+                        TableColumn.age()),
+                (cells, scale) -> cells.add(PrinterFields.name(scale))
+                        .add(scale.at("/spec/replicas").asInt())
+                        .add(scale.at("/status/replicas").asInt()));
+    }
 
     /** The kind's own printer, or one that follows its definition. */
     public TablePrinter of(KindDefinition kind, String version) {

@@ -61,7 +61,8 @@ record ContinueToken(long revision, long since, String namespace, String name) {
         } catch (IOException | IllegalArgumentException e) {
             // Refused below.
         }
-        throw ApiException.badRequest("continue key is not valid: unrecognized encoded version of the token");
+        throw ApiException.badRequest(
+                "invalid continue token: continue key is not valid: unrecognized encoded version of the token");
     }
 
     /** Whether an object comes after the last one on the page. */

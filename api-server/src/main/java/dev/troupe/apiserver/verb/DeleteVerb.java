@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.validation.ObjectWarnings;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.DeleteParameters;
 import dev.troupe.httpserver.Answer;
@@ -17,8 +18,24 @@ import java.util.concurrent.CompletionStage;
 /** Deletes one object. */
 public final class DeleteVerb implements AnsweringVerb {
     /** Kinds for which the response is the last state; for others it is a Status. */
-    private static final Set<String> RETURN_OBJECT =
-            Set.of(Resources.PODS, Resources.RESOURCE_QUOTAS, Resources.SERVICE_ACCOUNTS, Resources.SERVICES);
+    private static final Set<String> RETURN_OBJECT = Set.of(
+            Resources.CSI_DRIVERS,
+            Resources.CSI_NODES,
+            Resources.NAMESPACES,
+            Resources.PERSISTENT_VOLUME_CLAIMS,
+            Resources.PERSISTENT_VOLUMES,
+            Resources.PODS,
+            Resources.RESOURCE_QUOTAS,
+            Resources.SERVICE_ACCOUNTS,
+            Resources.SERVICES,
+            Resources.STORAGE_CLASSES,
+            Resources.VOLUME_ATTACHMENTS,
+            Resources.VOLUME_ATTRIBUTES_CLASSES,
+            "deviceclasses.resource.k8s.io",
+            "podtemplates",
+            "resourceclaims.resource.k8s.io",
+            "resourceclaimtemplates.resource.k8s.io",
+            "resourceslices.resource.k8s.io");
 
     private final VerbDependencies dependencies;
 
@@ -35,7 +52,7 @@ public final class DeleteVerb implements AnsweringVerb {
                 .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
         return dependencies
                 .objects()
-                .write(deletion(dependencies, request, key))
+                .write(deletion(dependencies, request, parameters(dependencies, request), key))
                 .thenApplyAsync(
                         written -> {
                             boolean gone = written.outcome() == WriteResponse.Outcome.DELETED;
@@ -48,9 +65,8 @@ public final class DeleteVerb implements AnsweringVerb {
     }
 
     /** The deletion of {@code key} with the options of the request. */
-    static WriteRequest.Delete deletion(VerbDependencies dependencies, ApiRequest request, ResourceKey key) {
-        DeleteParameters parameters = DeleteParameters.read(
-                request.query(), request.body(), request.headers().contentType(), dependencies.decoder());
+    static WriteRequest.Delete deletion(
+            VerbDependencies dependencies, ApiRequest request, DeleteParameters parameters, ResourceKey key) {
         WriteOptions options = request.writeOptions(
                 "DeleteOptions", false, dependencies.clock().instant());
         if (parameters.dryRun()) {
@@ -63,6 +79,14 @@ public final class DeleteVerb implements AnsweringVerb {
                 parameters.uid(),
                 parameters.resourceVersion(),
                 options);
+    }
+
+    /** Reads the options, and warns of them even if nothing is deleted. */
+    static DeleteParameters parameters(VerbDependencies dependencies, ApiRequest request) {
+        DeleteParameters parameters = DeleteParameters.read(
+                request.query(), request.body(), request.headers().contentType(), dependencies.decoder());
+        request.bodyWarnings().accept(ObjectWarnings.delete(request.resource().kind(), parameters.propagation()));
+        return parameters;
     }
 
     private static ObjectNode success(KindDefinition kind, WriteResponse written) {

@@ -35,8 +35,7 @@ public final class ScaleVerb implements AnsweringVerb {
             case "get" ->
                 GetVerb.read(dependencies, request)
                         .thenApplyAsync(
-                                object -> Answer.json(200, scale(request, object)),
-                                dependencies.converting(request.resource()));
+                                object -> scaleAnswer(request, object), dependencies.converting(request.resource()));
             case "update" -> update(request);
             case "patch" -> patch(request);
             default ->
@@ -108,9 +107,18 @@ public final class ScaleVerb implements AnsweringVerb {
                 .objects()
                 .write(new WriteRequest.Patch(request.key(), "scale", WriteRequest.PatchType.APPLY, config, options))
                 .thenApplyAsync(
-                        written -> Answer.json(200, scale(request, written.object()))
+                        written -> scaleAnswer(request, written.object())
                                 .withWarnings(Warnings.join(decoded.warnings(), written.warnings())),
                         dependencies.converting(request.resource()));
+    }
+
+    private Answer scaleAnswer(ApiRequest request, StoredObject object) {
+        return Answer.json(
+                200,
+                dependencies
+                        .renderers()
+                        .ofScales(request.resource(), request.headers().accept(), request.query())
+                        .apply(scale(request, object)));
     }
 
     /** The Scale of an object in the version of the request. */
@@ -155,7 +163,7 @@ public final class ScaleVerb implements AnsweringVerb {
                 .objects()
                 .write(new WriteRequest.Update(request.key(), "scale", scale, options))
                 .thenApplyAsync(
-                        written -> Answer.json(200, scale(request, written.object()))
+                        written -> scaleAnswer(request, written.object())
                                 .withWarnings(Warnings.join(warnings, written.warnings())),
                         dependencies.converting(request.resource()));
     }

@@ -1,6 +1,9 @@
 package dev.troupe.apiserver.verb;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Timestamps;
 import dev.troupe.api.codec.ObjectDecoder;
+import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -25,6 +28,13 @@ public final class TokenVerb implements AnsweringVerb {
         return dependencies
                 .objects()
                 .write(new WriteRequest.Update(request.key(), "token", decoded.object(), options))
-                .thenApply(written -> Answer.json(201, written.object().tree()).withWarnings(decoded.warnings()));
+                .thenApply(written ->
+                        Answer.json(201, completed(written.object().tree())).withWarnings(decoded.warnings()));
+    }
+
+    private ObjectNode completed(ObjectNode token) {
+        Bodies.metadata(token)
+                .put("creationTimestamp", Timestamps.format(dependencies.clock().instant()));
+        return EmptyParts.of(SCHEMA).add(token);
     }
 }

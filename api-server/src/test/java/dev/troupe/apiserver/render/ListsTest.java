@@ -20,11 +20,11 @@ class ListsTest {
         List<StoredObject> objects =
                 IntStream.range(0, count).mapToObj(i -> configMap(i, bytesEach)).toList();
         Page page = new Page(12, objects, "next", 7L);
-        Body body = Lists.writeStored("v1", "ConfigMapList", page, EmptyParts.NONE, true);
+        Body body = Lists.writeStored(Lists.head("v1", "ConfigMapList", page), page, EmptyParts.NONE, true);
         assertThat(body).hasSize(chunks);
         byte[] list = body.bytes();
         assertThat(list)
-                .isEqualTo(Lists.write("v1", "ConfigMapList", page, StoredObject::json)
+                .isEqualTo(Lists.write(Lists.head("v1", "ConfigMapList", page), page, StoredObject::json)
                         .bytes());
 
         ObjectNode expected = (ObjectNode) Json.read("""

@@ -192,7 +192,7 @@ class ITBadInput {
                 "{}");
         refusals.expect(
                 422,
-                "dryRun: Unsupported value: \"X\": supported values: \"All\"",
+                "dryRun: Unsupported value: [\"X\"]: supported values: \"All\"",
                 "POST",
                 path + "?dryRun=X",
                 JSON,

@@ -32,7 +32,7 @@ class ITBadQueries {
         String known = workspace.path("configmaps/known");
         refusals.expect(
                 422,
-                "propagationPolicy: Unsupported value: \"x\": supported values: \"Background\", \"Foreground\", \"Orphan\", \"nil\"",
+                "propagationPolicy: Unsupported value: \"x\": supported values: \"Foreground\", \"Background\", \"Orphan\", \"nil\"",
                 "DELETE",
                 known,
                 JSON,

@@ -127,7 +127,7 @@ class ITInvalidObjects {
                                 + spec.substring(1) + "}",
                 """
                 {"replicas":-1} => spec.replicas: Invalid value: -1: must be greater than or equal to 0
-                {"selector":null} => spec.selector: Required value
+                {"selector":null} => spec.selector: Required value && spec.template.metadata.labels: Invalid value: {"a":"b"}: `selector` does not match template `labels`
                 {"selector":{"matchLabels":{"x":"y"}}} => spec.template.metadata.labels: Invalid value: {"a":"b"}: `selector` does not match template `labels`
                 {"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":0}}} => spec.strategy.rollingUpdate.maxUnavailable: Invalid value: 0: may not be 0 when `maxSurge` is 0
                 {"strategy":{"type":"Recreate","rollingUpdate":{"maxSurge":1}}} => spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is 'Recreate'""");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.api.validation.ObjectWarnings;
@@ -71,6 +72,11 @@ final class DeletionHandling {
                 || rules.holdsDeletion(next)
                 || !next.path("metadata").path("finalizers").isEmpty();
         if (!held && !current.header().terminating()) {
+            if (kind.resource().equals(Resources.PODS)) {
+                // As in Kubernetes, the last state of a pod always shows its deletion.
+                markDeleted(next, 0, now);
+                return JournalEntries.deleted(current, StoredObject.of(current.key(), next), delete.options(), now);
+            }
             return JournalEntries.deleted(current, current, delete.options(), now);
         }
         Before before = Before.of(current, delete.options(), format);
@@ -94,11 +100,14 @@ final class DeletionHandling {
     private void markDeleted(ObjectNode next, long graceSeconds, Instant now) {
         ObjectNode metadata = Json.child(next, "metadata");
         if (!metadata.has("deletionTimestamp")) {
-            metadata.put("deletionTimestamp", Timestamps.format(now.plusSeconds(graceSeconds)));
-            metadata.put("deletionGracePeriodSeconds", graceSeconds);
-            if (rules.countsGenerations()) {
-                ObjectMetaFields.bumpGeneration(next);
+            // As in Kubernetes, an object that waits for the deletion of its content only gets the time.
+            if (!rules.holdsDeletion(next)) {
+                metadata.put("deletionGracePeriodSeconds", graceSeconds);
+                if (rules.countsGenerations()) {
+                    ObjectMetaFields.bumpGeneration(next);
+                }
             }
+            metadata.put("deletionTimestamp", Timestamps.format(now.plusSeconds(graceSeconds)));
             rules.prepareTermination(next);
             return;
         }

@@ -145,7 +145,9 @@ public final class ObjectEngine {
             case WriteRequest.Create create -> create(current, create, now);
             case WriteRequest.Update update -> {
                 StoredObject present = present(current, request);
-                if (kind.updatesNeedVersion() && !update.subresource().equals("scale")) {
+                boolean isWhole =
+                        update.subresource().isEmpty() || update.subresource().equals(STATUS);
+                if (kind.updatesNeedVersion() && isWhole) {
                     Preconditions.requireVersion(kind, present, update.object());
                 }
                 yield change(
@@ -196,7 +198,8 @@ public final class ObjectEngine {
     /** Completes and validates a new object from a client, and returns the warnings for the client. */
     private List<String> complete(ObjectNode object, WriteRequest request, Instant now) {
         String name = request.key().name();
-        List<String> warnings = Warnings.join(ofKind(), ObjectWarnings.sent(kind, object));
+        List<String> ofSent = ObjectWarnings.sent(kind, object);
+        List<String> warnings = Warnings.join(ofKind(), ofSent);
         ObjectMetaFields.initialize(object, uids.get(), now, rules.countsGenerations());
         rules.prepareCreate(object, now);
         rules.recordCreator(object, request.options().caller());
@@ -204,7 +207,11 @@ public final class ObjectEngine {
         format.complete(object);
         format.completeChanges(MissingNode.getInstance(), object);
         rules.applyAllocations(object, granted);
-        refuse(format.create(object), name);
+        try {
+            refuse(format.create(object), name);
+        } catch (ApiException refusal) {
+            throw refusal.withWarnings(ofSent);
+        }
         refuse(rules.validate(null, object), name);
         claim(null, object);
         warnings = Warnings.join(warnings, rules.warnings(null, object));

@@ -198,6 +198,22 @@ class PersistentVolumeBinderTest {
     }
 
     @Test
+    void theRecyclerStopsWhenSomebodyFreesTheVolume() {
+        ResourceKey volume = create(volume("old", "1Gi", "").deepCopy());
+        cluster.edit(volume, tree -> Json.child(tree, "spec").put("persistentVolumeReclaimPolicy", "Recycle"));
+        ResourceKey claim = create(claim("data", "1Gi", ",\"storageClassName\": \"\""));
+        awaitPhase(claim, "Bound");
+        awaitPhase(volume, "Bound");
+        cluster.remove(claim);
+        ResourceKey pod = new ResourceKey(Resources.PODS, "kube-system", "recycler-for-old");
+        await().until(() -> cluster.find(pod).isPresent());
+        cluster.edit(volume, tree -> Json.child(tree, "spec").remove("claimRef"));
+        awaitPhase(volume, "Available");
+        await().untilAsserted(
+                        () -> assertThat(cluster.committed(Resources.PODS)).isEmpty());
+    }
+
+    @Test
     void aPodOfAUserDoesNotCountAsTheRecycler() {
         ResourceKey volume = create(volume("old", "1Gi", "").deepCopy());
         cluster.edit(volume, tree -> Json.child(tree, "spec").put("persistentVolumeReclaimPolicy", "Recycle"));

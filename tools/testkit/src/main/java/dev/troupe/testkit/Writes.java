@@ -135,7 +135,11 @@ final class Writes implements InMemoryCluster.Rules {
         }
         if (request.subresource().equals("status")) {
             JsonNode status = next.get("status");
+            JsonNode annotations = next.path("metadata").get("annotations");
             next = old.deepCopy();
+            if (request.key().resource().equals(Resources.DEPLOYMENTS)) {
+                setOrRemove(Json.child(next, "metadata"), "annotations", annotations);
+            }
             setOrRemove(next, "status", status);
         } else {
             setOrRemove(next, "status", old.get("status"));

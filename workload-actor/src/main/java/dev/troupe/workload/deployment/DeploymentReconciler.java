@@ -116,7 +116,8 @@ final class DeploymentReconciler implements ObjectReconciler {
                 ObjectNode patch = Json.object();
                 ObjectNode metadata = patch.putObject("metadata").put("uid", deployment.uid());
                 metadata.putObject("annotations").put(DeploymentRevisions.REVISION, revision);
-                yield doneSelf(writer.merge(deployment.object().key(), patch));
+                // Through the status, because other writes of annotations start a generation.
+                yield doneSelf(writer.status(deployment.object().key(), patch));
             }
         };
     }

@@ -11,7 +11,7 @@ final class RbacDefaults {
     private RbacDefaults() {}
 
     static void binding(ObjectNode binding) {
-        group(binding.path("roleRef"));
+        group(Json.child(binding, "roleRef"));
         for (JsonNode subject : binding.path("subjects")) {
             if (!Json.text(subject, "kind").equals("ServiceAccount")) {
                 group(subject);

@@ -3,6 +3,7 @@ package dev.troupe.api.select;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Resources;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,15 +20,25 @@ record SelectableField(String name, String[] path, String absent) {
                 && !name.equals("metadata.namespace")
                 && !kind.selectableFields().contains(name)
                 && sameField(kind, name) == null) {
-            throw ApiException.badRequest(
-                    kind.selectableFields().isEmpty()
-                            ? Requirement.quoted(name)
-                                    + " is not a known field selector: only \"metadata.name\", \"metadata.namespace\""
-                            : "field label not supported: " + name);
+            throw ApiException.badRequest(unknown(kind, name));
         }
         String same = sameField(kind, name);
         String canonical = same == null ? name : same;
         return new SelectableField(canonical, canonical.split("\\.", -1), absent(canonical));
+    }
+
+    /** Kubernetes words this error differently for some kinds. */
+    private static String unknown(KindDefinition kind, String name) {
+        if (kind.selectableFields().isEmpty()) {
+            return Requirement.quoted(name)
+                    + " is not a known field selector: only \"metadata.name\", \"metadata.namespace\"";
+        }
+        return switch (kind.resource()) {
+            case Resources.JOBS -> "field label " + Requirement.quoted(name) + " not supported for Job";
+            case "resourceslices.resource.k8s.io" ->
+                "field label not supported for " + kind.apiVersion() + ", Kind=ResourceSlice: " + name;
+            default -> "field label not supported: " + name;
+        };
     }
 
     String read(JsonNode tree) {

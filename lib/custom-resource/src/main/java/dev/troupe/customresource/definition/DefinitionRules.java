@@ -2,6 +2,7 @@ package dev.troupe.customresource.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.FieldError;
@@ -42,6 +43,14 @@ final class DefinitionRules {
         DefinitionRules rules = new DefinitionRules(MissingNode.getInstance(), definition);
         new NamesRules(rules.problems).name(definition);
         rules.spec();
+        if (rules.versions
+                .valueStream()
+                .noneMatch(version -> version.path("storage").asBoolean())) {
+            rules.problems.invalid(
+                    Path.ROOT.child("status").child("storedVersions"),
+                    NullNode.getInstance(),
+                    "must have at least one stored version");
+        }
         return rules.problems.toList();
     }
 

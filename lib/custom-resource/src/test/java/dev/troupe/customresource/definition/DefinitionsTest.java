@@ -85,7 +85,10 @@ class DefinitionsTest {
                                 assertThat(second).isEqualTo("spec.versions[1].schema.openAPIV3Schema: Required value"),
                         names -> assertThat(names).endsWith("must contain unique version names"),
                         stored ->
-                                assertThat(stored).endsWith("must have exactly one version marked as storage version"));
+                                assertThat(stored).endsWith("must have exactly one version marked as storage version"),
+                        status -> assertThat(status)
+                                .isEqualTo(
+                                        "status.storedVersions: Invalid value: null: must have at least one stored version"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.troupe.api.validation.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
@@ -58,6 +59,10 @@ public final class CertificateRequestValidation implements KindValidation {
     @Override
     public void create(ObjectNode request, Errors errors) {
         JsonNode spec = Fields.object(request, "spec");
+        if (Fields.text(spec, "request").isEmpty()) {
+            errors.invalid(
+                    Path.SPEC.child("request"), NullNode.getInstance(), "PEM block type must be CERTIFICATE REQUEST");
+        }
         usages(Fields.list(spec, "usages"), errors);
         String signer = Fields.text(spec, "signerName");
         if (signer.isEmpty()) {

@@ -20,7 +20,7 @@ public final class RoleBindingValidation implements KindValidation {
     /** @param namespaced whether a Role may be bound too */
     public RoleBindingValidation(boolean namespaced) {
         this.namespaced = namespaced;
-        this.roleKinds = namespaced ? List.of("ClusterRole", "Role") : List.of("ClusterRole");
+        this.roleKinds = namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole");
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class RoleBindingValidation implements KindValidation {
                     errors.notSupported(path.child("apiGroup"), group, List.of(GROUP));
                 }
             }
-            default -> errors.notSupported(path.child("kind"), kind, List.of("Group", "ServiceAccount", "User"));
+            default -> errors.notSupported(path.child("kind"), kind, List.of("ServiceAccount", "User", "Group"));
         }
     }
 

@@ -22,7 +22,7 @@ public final class DisruptionBudgetValidation implements KindValidation {
 
     @Override
     public NameRule names() {
-        return NameRule.DNS_SUBDOMAIN;
+        return NameRule.PATH_SEGMENT;
     }
 
     @Override

@@ -104,7 +104,7 @@ public final class StatefulSetValidation implements KindValidation {
         }
         JsonNode template = Fields.object(spec, "template");
         Path path = Path.SPEC.child("template");
-        if (errors.size() == before
+        if ((selector.isMissingNode() || errors.size() == before)
                 && !LabelSelector.of(selector)
                         .matches(LabelRules.toMap(Fields.object(template, "metadata"), "labels"))) {
             TemplateRules.unselected(template, path, errors);

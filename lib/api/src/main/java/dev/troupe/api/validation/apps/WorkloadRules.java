@@ -30,7 +30,8 @@ public final class WorkloadRules {
                 errors.invalid(path, selector, "empty selector is invalid for deployment");
             }
         }
-        boolean usable = errors.size() == before;
+        // A missing selector selects nothing.
+        boolean usable = selector.isMissingNode() || errors.size() == before;
         template(Fields.object(spec, "template"), usable ? selector : null, errors);
     }
 

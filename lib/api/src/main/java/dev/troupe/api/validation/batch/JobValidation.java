@@ -46,7 +46,8 @@ public final class JobValidation implements KindValidation {
         }
         JsonNode template = Fields.object(Fields.object(spec, "template"), "metadata");
         // A missing selector selects nothing.
-        if (errors.size() == before && !LabelSelector.of(selector).matches(LabelRules.toMap(template, "labels"))) {
+        if ((selector.isMissingNode() || errors.size() == before)
+                && !LabelSelector.of(selector).matches(LabelRules.toMap(template, "labels"))) {
             errors.invalid(
                     labels(), LabelRules.sorted(template, "labels"), "`selector` does not match template `labels`");
         }

@@ -1,12 +1,16 @@
 package dev.troupe.api.validation.core;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.FieldError;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.KindValidation;
 import dev.troupe.api.validation.common.LabelRules;
 import dev.troupe.api.validation.common.NameRule;
+import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
+import java.util.List;
 
 /**
  * Validates Events in the core group's format. Old clients omit {@code eventTime}, and few fields are required then;
@@ -34,6 +38,41 @@ public final class EventValidation implements KindValidation {
         if (reported) {
             report(event, errors);
         }
+    }
+
+    /** The further errors in an event that is created through {@code events.k8s.io}, in the core group's format. */
+    public static List<FieldError> createdInEventsGroup(ObjectNode event) {
+        Errors errors = new Errors();
+        String name = Fields.text(Fields.object(event, "metadata"), "name");
+        errors.invalid(Path.METADATA.child("name"), name, Names.dnsSubdomain(name));
+        if (Fields.has(event, "series")) {
+            JsonNode series = Fields.object(event, "series");
+            if (Fields.number(series, "count") < 2) {
+                errors.invalid(Path.root("series").child("count"), "", "should be at least 2");
+            }
+            if (!Fields.has(series, "lastObservedTime")) {
+                errors.required(Path.root("series").child("lastObservedTime"));
+            }
+        }
+        if (!Fields.has(event, "eventTime")) {
+            errors.required(Path.root("eventTime"));
+        }
+        String type = Fields.text(event, "type");
+        if (!type.equals("Normal") && !type.equals("Warning")) {
+            errors.invalid(Path.root("type"), "", "has invalid value: " + type);
+        }
+        for (String field : List.of("firstTimestamp", "lastTimestamp", "count", "source")) {
+            if (!isZero(event.path(field))) {
+                errors.invalid(Path.root(field), "", "needs to be unset");
+            }
+        }
+        return errors.toList();
+    }
+
+    private static boolean isZero(JsonNode value) {
+        return value.isObject()
+                ? value.valueStream().allMatch(EventValidation::isZero)
+                : value.asText("").isEmpty() || (value.isNumber() && value.asLong() == 0);
     }
 
     /** Events about cluster-scoped objects are in these namespaces. */

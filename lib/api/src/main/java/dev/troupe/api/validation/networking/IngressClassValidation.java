@@ -32,7 +32,7 @@ public final class IngressClassValidation implements KindValidation {
     private static void controller(String controller, Path at, Errors errors) {
         int slash = controller.indexOf('/');
         if (controller.isEmpty()) {
-            errors.required(at, "must be specified");
+            errors.required(at);
         } else if (controller.length() > MAX_CONTROLLER) {
             errors.tooLong(at, MAX_CONTROLLER);
         } else if (slash <= 0 || slash == controller.length() - 1) {

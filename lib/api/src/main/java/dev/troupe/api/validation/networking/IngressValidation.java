@@ -1,6 +1,7 @@
 package dev.troupe.api.validation.networking;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.validation.common.Addresses;
 import dev.troupe.api.validation.common.Errors;
@@ -30,7 +31,7 @@ public final class IngressValidation implements KindValidation {
         JsonNode rules = Fields.list(spec, "rules");
         boolean hasDefault = Fields.has(spec, "defaultBackend");
         if (rules.isEmpty() && !hasDefault) {
-            errors.invalid(Path.SPEC, rules, "either `defaultBackend` or `rules` must be specified");
+            errors.invalid(Path.SPEC, NullNode.getInstance(), "either `defaultBackend` or `rules` must be specified");
         }
         if (hasDefault) {
             backend(Fields.object(spec, "defaultBackend"), Path.SPEC.child("defaultBackend"), errors);

@@ -85,7 +85,8 @@ public final class NetworkPolicyValidation implements KindValidation {
         errors.inRange(path.child("port"), number, 1, PortRules.MAX);
         if (end != null) {
             if (end < number) {
-                errors.invalid(endPath, end, "must be greater than or equal to `port`");
+                // Kubernetes shows the port here, not the end.
+                errors.invalid(endPath, number, "must be greater than or equal to `port`");
             }
             errors.inRange(endPath, end, 1, PortRules.MAX);
         }

@@ -65,7 +65,12 @@ public final class PersistentVolumeValidation implements KindValidation {
     @Override
     public void content(ObjectNode volume, Errors errors) {
         JsonNode spec = Fields.object(volume, "spec");
-        ClaimSpecRules.accessModes(Fields.list(spec, "accessModes"), Path.SPEC.child("accessModes"), errors);
+        JsonNode modes = Fields.list(spec, "accessModes");
+        if (modes.isEmpty()) {
+            errors.required(Path.SPEC.child("accessModes"));
+        } else {
+            ClaimSpecRules.accessModes(modes, Path.SPEC.child("accessModes"), errors);
+        }
         capacity(Fields.object(spec, "capacity"), errors);
         String policy = Fields.text(spec, "persistentVolumeReclaimPolicy");
         if (!policy.isEmpty() && !POLICIES.contains(policy)) {
@@ -153,7 +158,7 @@ public final class PersistentVolumeValidation implements KindValidation {
                     FilePaths.noBacksteps(target, path.child("path"), errors);
                 }
                 if (!hasAffinity) {
-                    errors.required(Path.root("metadata").child("annotations"), "Local volume requires node affinity");
+                    errors.required(Path.SPEC.child("nodeAffinity"), "Local volume requires node affinity");
                 }
             }
             case "csi" -> {

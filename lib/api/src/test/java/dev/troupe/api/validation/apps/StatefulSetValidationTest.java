@@ -56,13 +56,20 @@ class StatefulSetValidationTest {
             /spec/replicas | -1 | spec.replicas: Invalid value: -1: must be greater than or equal to 0
             /spec/ordinals | {start: -1} | spec.ordinals.start: Invalid value: -1: must be greater than or equal to 0
             /spec/selector | {} | spec.selector: Invalid value: {}: empty selector is invalid for statefulset
-            /spec/selector | null | spec.selector: Required value
             /spec/template/spec/restartPolicy | Never | spec.template.spec.restartPolicy: Unsupported value: "Never": supported values: "Always"
             /spec/volumeClaimTemplates | [{metadata: {name: data}, spec: {accessModes: [Any], resources: {requests: {storage: 1}}}}] | spec.volumeClaimTemplates[0].spec.accessModes: Unsupported value: "Any": supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"
             /spec/volumeClaimTemplates | [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}] | spec.volumeClaimTemplates[0].spec.resources[storage]: Required value
             """)
     void refuses(String pointer, String value, String error) {
         assertThat(create(with(set(), pointer, value))).containsExactly(error);
+    }
+
+    @Test
+    void aMissingSelectorSelectsNothing() {
+        assertThat(create(with(set(), "/spec/selector", "null")))
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("spec.selector: Required value"),
+                        second -> assertThat(second).endsWith("`selector` does not match template `labels`"));
     }
 
     @Test

@@ -21,7 +21,10 @@ class WorkloadValidationTest {
 
     @Test
     void wantsASelector() {
-        assertThat(deploymentWith("/spec/selector", "null")).containsExactly("spec.selector: Required value");
+        assertThat(deploymentWith("/spec/selector", "null"))
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("spec.selector: Required value"),
+                        second -> assertThat(second).endsWith("`selector` does not match template `labels`"));
         assertThat(deploymentWith("/spec/selector", "{}"))
                 .containsExactly("spec.selector: Invalid value: {}: empty selector is invalid for deployment");
     }

@@ -42,6 +42,14 @@ class JobValidationTest {
         return object;
     }
 
+    @Test
+    void aMissingSelectorSelectsNothing() {
+        assertThat(create(job("selector: null")))
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("spec.selector: Required value"),
+                        second -> assertThat(second).endsWith("`selector` does not match template `labels`"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             completions: 1000000 |
@@ -55,7 +63,6 @@ class JobValidationTest {
             completionMode: Indexed, completions: 200000, backoffLimitPerIndex: 1 | spec.maxFailedIndexes: Required value: must be specified when completions is above 100000
             backoffLimitPerIndex: 1 | spec.backoffLimitPerIndex: Invalid value: 1: requires indexed completion mode
             podReplacementPolicy: Never | spec.podReplacementPolicy: Unsupported value: "Never": supported values: "Failed", "TerminatingOrFailed"
-            selector: null | spec.selector: Required value
             `selector: {matchLabels: {app: e}}` | spec.template.metadata.labels: Invalid value: {"app":"pi"}: `selector` does not match template `labels`
             `template: {spec: {containers: [{name: main, image: perl}]}}` | spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"
             `successPolicy: {rules: [{succeededCount: 1}]}` | spec.successPolicy: Invalid value: {"rules":[{"succeededCount":1}]}: requires indexed completion mode

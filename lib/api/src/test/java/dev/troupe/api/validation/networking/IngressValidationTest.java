@@ -43,7 +43,7 @@ final class IngressValidationTest {
     @Test
     void wantsARuleOrADefault() {
         assertThat(create(ingress("{}")))
-                .containsExactly("spec: Invalid value: []: either `defaultBackend` or `rules` must be specified");
+                .containsExactly("spec: Invalid value: null: either `defaultBackend` or `rules` must be specified");
     }
 
     @Test
@@ -106,7 +106,7 @@ final class IngressValidationTest {
     @Test
     void classesNameAControllerForGood() {
         assertThat(create(ingressClass("{controller: troupe.dev/ingress}"))).isEmpty();
-        assertThat(create(ingressClass("{}"))).containsExactly("spec.controller: Required value: must be specified");
+        assertThat(create(ingressClass("{}"))).containsExactly("spec.controller: Required value");
         assertThat(create(ingressClass("{controller: nginx}")).toString()).contains("must be a domain-prefixed path");
         assertThat(create(ingressClass("{controller: a.b/c, parameters: {kind: K, name: n, scope: Namespace}}")))
                 .containsExactly("spec.parameters.namespace: Required value: `parameters.scope` is set to 'Namespace'");

@@ -92,7 +92,7 @@ class NetworkPolicyValidationTest {
                 .containsExactly(
                         port + "protocol: Unsupported value: \"ICMP\": supported values: \"TCP\", \"UDP\", \"SCTP\"");
         assertThat(port("{port: 80, endPort: 79}"))
-                .containsExactly(port + "endPort: Invalid value: 79: must be greater than or equal to `port`");
+                .containsExactly(port + "endPort: Invalid value: 80: must be greater than or equal to `port`");
         assertThat(port("{port: 80, endPort: 70000}"))
                 .containsExactly(port + "endPort: Invalid value: 70000: must be between 1 and 65535, inclusive");
         assertThat(port("{port: http, endPort: 80}"))

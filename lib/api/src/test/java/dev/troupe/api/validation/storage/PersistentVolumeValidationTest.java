@@ -37,14 +37,14 @@ final class PersistentVolumeValidationTest {
         assertThat(create(volume(fine + "nfs: {path: /a, server: b}"))).isEmpty();
         assertThat(create(volume("")))
                 .containsExactly(
-                        "spec.accessModes: Required value: at least 1 access mode is required",
+                        "spec.accessModes: Required value",
                         "spec.capacity: Required value",
                         "spec.capacity: Unsupported value: null: supported values: \"storage\"",
                         "spec: Required value: must specify a volume type");
         assertThat(create(volume(fine + "hostPath: {path: /a}, nfs: {path: /a, server: b}")))
                 .containsExactly("spec.nfs: Forbidden: may not specify more than 1 volume type");
         assertThat(create(volume(fine + "local: {path: /a}")))
-                .containsExactly("metadata.annotations: Required value: Local volume requires node affinity");
+                .containsExactly("spec.nodeAffinity: Required value: Local volume requires node affinity");
         assertThat(create(volume(fine + "persistentVolumeReclaimPolicy: Recycle, hostPath: {path: /}")))
                 .containsExactly("spec.persistentVolumeReclaimPolicy: Forbidden: may not be 'recycle' for a hostPath"
                         + " mount of '/'");
