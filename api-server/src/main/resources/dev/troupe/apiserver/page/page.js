@@ -22,23 +22,7 @@ LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
 OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
 SOFTWARE.
 */
-var n;
-var t$1;
-var u$2;
-var i$1;
-var f$2;
-var o$2;
-var e$1;
-var l$1;
-var c$1;
-var a$2;
-var h$1 = Symbol.for("pv");
-var p$1 = {};
-var y$1 = [];
-var v$1 = /^m(i|n|o|s|text|space)$/;
-var w$1 = Array.isArray;
-var d$1 = y$1.slice;
-var _$1 = Object.assign;
+var n, t$1, u$1, i$1, f$2, o$2, e$1, l$1, c$1, a$2, h$1 = Symbol.for("pv"), p$1 = {}, y$1 = [], v$1 = /^m(i|n|o|s|text|space)$/, w$1 = Array.isArray, d$1 = y$1.slice, _$1 = Object.assign;
 function g$1(n) {
 	n && n.parentNode && n.remove();
 }
@@ -84,13 +68,13 @@ function j(n) {
 	}), j(n);
 }
 function L(t) {
-	(8 & t.__g || (t.__g |= 8, u$2.push(t), f$2++)) && i$1 == n.debounceRendering || ((i$1 = n.debounceRendering) || queueMicrotask)(H);
+	(8 & t.__g || (t.__g |= 8, u$1.push(t), f$2++)) && i$1 == n.debounceRendering || ((i$1 = n.debounceRendering) || queueMicrotask)(H);
 }
 function H() {
 	try {
-		for (var n, t = 1; u$2.length;) u$2.length > t && u$2.sort(o$2), n = u$2.shift(), t = u$2.length, 8 & n.__g && C$1(n);
+		for (var n, t = 1; u$1.length;) u$1.length > t && u$1.sort(o$2), n = u$1.shift(), t = u$1.length, 8 & n.__g && C$1(n);
 	} finally {
-		(f$2 = u$2.length) && (i$1 || queueMicrotask)(H);
+		(f$2 = u$1.length) && (i$1 || queueMicrotask)(H);
 	}
 }
 function I(n, t, r, u, i, f, o, e, l, c, a) {
@@ -296,25 +280,11 @@ n = { __e: function(n, t, r, u) {
 	r && r != this.state || (r = this.__s = _$1({}, this.state)), "function" == typeof n && (n = n(_$1({}, r), this.props)), n && (_$1(r, n), this.__v && (t && this.__k.push(t), L(this)));
 }, x.prototype.forceUpdate = function(n) {
 	this.__v && (this.__g |= 4, n && this.__h.push(n), L(this));
-}, x.prototype.render = $, u$2 = [], f$2 = 0, o$2 = function(n, t) {
+}, x.prototype.render = $, u$1 = [], f$2 = 0, o$2 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
 }, e$1 = Symbol(), l$1 = /(PointerCapture)$|Capture$/i, c$1 = 0, a$2 = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var t;
-var r;
-var u$1;
-var i;
-var o$1 = Object.is;
-var f$1 = 0;
-var c = [];
-var e = [];
-var a$1 = n;
-var v = a$1.__b;
-var l = a$1.__r;
-var m = a$1.diffed;
-var h = a$1.__c;
-var s = a$1.unmount;
-var p = a$1.__;
+var t, r, u, i, o$1 = Object.is, f$1 = 0, c = [], e = [], a$1 = n, v = a$1.__b, l = a$1.__r, m = a$1.diffed, h = a$1.__c, s = a$1.unmount, p = a$1.__;
 function y(n, t) {
 	a$1.__h && a$1.__h(r, n, f$1 || t), f$1 = 0;
 	var u = r.__H || (r.__H = {
@@ -396,15 +366,15 @@ a$1.__b = function(n) {
 }, a$1.__r = function(n) {
 	l && l(n), t = 0;
 	var i = (r = n.__c).__H;
-	i && (u$1 == r ? r.__h = [] : (i.__h.some(C), i.__h.some(D), t = 0), i.__h = [], i.__.some(function(n) {
+	i && (u == r ? r.__h = [] : (i.__h.some(C), i.__h.some(D), t = 0), i.__h = [], i.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), u$1 = r;
+	})), u = r;
 }, a$1.diffed = function(n) {
 	m && m(n);
 	var t = n.__c;
 	t && t.__H && (t.__H.__h.length && B(c.push(t)), t.__H.__.some(function(n) {
 		n.u && (n.__H = n.u);
-	})), u$1 = r = null;
+	})), u = r = null;
 }, a$1.__c = function(n, t) {
 	t.some(function(n) {
 		try {
@@ -819,9 +789,7 @@ async function collect(api, what, signal) {
 	return all.slice(1);
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var f = Symbol.for("pv");
-var o = 0;
-Array.isArray;
+var f = Symbol.for("pv"), o = 0;
 function a(t, e, n$1, u, a, i) {
 	e || (e = {});
 	var c, l, p = e;
@@ -1280,6 +1248,7 @@ var assetsURL = function(dep, importerUrl) {
 	return new URL(dep, importerUrl).href;
 };
 var seen = {};
+var failedCssLinks = {};
 var isCssPreloadUrl = function isCssPreloadUrl(url) {
 	return url.pathname.endsWith(".css");
 };
@@ -1293,7 +1262,7 @@ var preloadOnce = function preloadOnce(seen, href, preload) {
 	const preloadPromise = promise.then(() => {
 		seen[href] = void 0;
 	}, (err) => {
-		seen[href] = void 0;
+		delete seen[href];
 		throw err;
 	});
 	seen[href] = preloadPromise;
@@ -1339,20 +1308,26 @@ var __vitePreload = function preload(baseModule, deps, importerUrl) {
 						if (link.rel === "stylesheet") preloadedHrefs.styles.add(link.href);
 					}
 				}
-				if ((isCss ? preloadedHrefs.styles : preloadedHrefs.all).has(dep.href)) return;
+				const preloadedHrefSet = isCss ? preloadedHrefs.styles : preloadedHrefs.all;
+				const failedCssLink = isCss ? failedCssLinks[dep.href] : void 0;
+				if (!failedCssLink && preloadedHrefSet.has(dep.href)) return;
 				const link = document.createElement("link");
 				link.rel = isCss ? "stylesheet" : scriptRel;
 				if (!isCss) link.as = "script";
 				link.crossOrigin = "";
 				link.href = dep.href;
 				if (cspNonce) link.setAttribute("nonce", cspNonce);
-				document.head.appendChild(link);
+				if (failedCssLink) delete failedCssLinks[dep.href];
+				if (failedCssLink?.isConnected) failedCssLink.replaceWith(link);
+				else document.head.appendChild(link);
 				if (isCss) return new Promise((res, rej) => {
 					const handleSettle = (e) => {
 						link.removeEventListener("load", handleSettle);
 						link.removeEventListener("error", handleSettle);
-						if (e.type === "error") rej(/* @__PURE__ */ new Error(`Unable to preload CSS for ${dep}`));
-						else res(e);
+						if (e.type === "error") {
+							failedCssLinks[dep.href] = link;
+							rej(/* @__PURE__ */ new Error(`Unable to preload CSS for ${dep}`));
+						} else res(e);
 					};
 					link.addEventListener("load", handleSettle);
 					link.addEventListener("error", handleSettle);

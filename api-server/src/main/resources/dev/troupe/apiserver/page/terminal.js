@@ -12,9 +12,7 @@ import { t as message } from "./page.js";
 *   http://bellard.org/jslinux/
 *   Copyright (c) 2011 Fabrice Bellard
 */
-var h = 2;
-var _ = 1;
-var o = class {
+var h = 2, _ = 1, o = class {
 	activate(e) {
 		this._terminal = e;
 	}
@@ -65,15 +63,11 @@ var Ll = (s, t) => {
 var M = (s, t, e, i) => {
 	for (var r = i > 1 ? void 0 : i ? Rl(t, e) : t, n = s.length - 1, o; n >= 0; n--) (o = s[n]) && (r = (i ? o(t, e, r) : o(r)) || r);
 	return i && r && zs(t, e, r), r;
-};
-var S = (s, t) => (e, i) => t(e, i, s);
-var Gs = "Terminal input";
-var mi = {
+}, S = (s, t) => (e, i) => t(e, i, s);
+var Gs = "Terminal input", mi = {
 	get: () => Gs,
 	set: (s) => Gs = s
-};
-var $s = "Too much output to announce, navigate to rows manually to read";
-var _i = {
+}, $s = "Too much output to announce, navigate to rows manually to read", _i = {
 	get: () => $s,
 	set: (s) => $s = s
 };
@@ -137,8 +131,7 @@ var er = class {
 		}
 		return r;
 	}
-};
-var tr = class {
+}, tr = class {
 	constructor() {
 		this.interim = /* @__PURE__ */ new Uint8Array(3);
 	}
@@ -241,7 +234,7 @@ var De = class s {
 		return this.fg & 67108864;
 	}
 	isBold() {
-		return this.fg & 134217728;
+		return this.fg & 0x8000000;
 	}
 	isUnderline() {
 		return this.hasExtendedAttrs() && this.extended.underlineStyle !== 0 ? 1 : this.fg & 268435456;
@@ -250,22 +243,22 @@ var De = class s {
 		return this.fg & 536870912;
 	}
 	isInvisible() {
-		return this.fg & 1073741824;
+		return this.fg & 0x40000000;
 	}
 	isItalic() {
 		return this.bg & 67108864;
 	}
 	isDim() {
-		return this.bg & 134217728;
+		return this.bg & 0x8000000;
 	}
 	isStrikethrough() {
-		return this.fg & 2147483648;
+		return this.fg & 0x80000000;
 	}
 	isProtected() {
 		return this.bg & 536870912;
 	}
 	isOverline() {
-		return this.bg & 1073741824;
+		return this.bg & 0x40000000;
 	}
 	getFgColorMode() {
 		return this.fg & 50331648;
@@ -298,7 +291,7 @@ var De = class s {
 		switch (this.fg & 50331648) {
 			case 16777216:
 			case 33554432: return this.fg & 255;
-			case 50331648: return this.fg & 16777215;
+			case 50331648: return this.fg & 0xffffff;
 			default: return -1;
 		}
 	}
@@ -306,7 +299,7 @@ var De = class s {
 		switch (this.bg & 50331648) {
 			case 16777216:
 			case 33554432: return this.bg & 255;
-			case 50331648: return this.bg & 16777215;
+			case 50331648: return this.bg & 0xffffff;
 			default: return -1;
 		}
 	}
@@ -320,7 +313,7 @@ var De = class s {
 		if (this.bg & 268435456 && ~this.extended.underlineColor) switch (this.extended.underlineColor & 50331648) {
 			case 16777216:
 			case 33554432: return this.extended.underlineColor & 255;
-			case 50331648: return this.extended.underlineColor & 16777215;
+			case 50331648: return this.extended.underlineColor & 0xffffff;
 			default: return this.getFgColor();
 		}
 		return this.getFgColor();
@@ -343,8 +336,7 @@ var De = class s {
 	getUnderlineVariantOffset() {
 		return this.extended.underlineVariantOffset;
 	}
-};
-var rt = class s {
+}, rt = class s {
 	constructor(t = 0, e = 0) {
 		this._ext = 0;
 		this._urlId = 0;
@@ -375,11 +367,11 @@ var rt = class s {
 		this._urlId = t;
 	}
 	get underlineVariantOffset() {
-		let t = (this._ext & 3758096384) >> 29;
-		return t < 0 ? t ^ 4294967288 : t;
+		let t = (this._ext & 0xe0000000) >> 29;
+		return t < 0 ? t ^ 0xfffffff8 : t;
 	}
 	set underlineVariantOffset(t) {
-		this._ext &= 536870911, this._ext |= t << 29 & 3758096384;
+		this._ext &= 536870911, this._ext |= t << 29 & 0xe0000000;
 	}
 	clone() {
 		return new s(this._ext, this._urlId);
@@ -435,9 +427,7 @@ var q = class s extends De {
 		];
 	}
 };
-var js = "di$target";
-var Hn = "di$dependencies";
-var Fn = /* @__PURE__ */ new Map();
+var js = "di$target", Hn = "di$dependencies", Fn = /* @__PURE__ */ new Map();
 function Xs(s) {
 	return s[Hn] || [];
 }
@@ -458,16 +448,8 @@ function Pl(s, t, e) {
 		index: e
 	}], t[js] = t);
 }
-var F = ie("BufferService");
-var rr = ie("CoreMouseService");
-var ge = ie("CoreService");
-var Zs = ie("CharsetService");
-var xt = ie("InstantiationService");
-var nr = ie("LogService");
-var H = ie("OptionsService");
-var sr = ie("OscLinkService");
-var Js = ie("UnicodeService");
-var Be = ie("DecorationService");
+var F = ie("BufferService"), rr = ie("CoreMouseService"), ge = ie("CoreService"), Zs = ie("CharsetService"), xt = ie("InstantiationService");
+var nr = ie("LogService"), H = ie("OptionsService"), sr = ie("OscLinkService"), Js = ie("UnicodeService"), Be = ie("DecorationService");
 var wt = class {
 	constructor(t, e, i) {
 		this._bufferService = t;
@@ -538,14 +520,7 @@ WARNING: This link could potentially be dangerous`)) {
 		} else console.warn("Opening link blocked as opener could not be cleared");
 	}
 }
-var nt = ie("CharSizeService");
-var ae = ie("CoreBrowserService");
-var Dt = ie("MouseService");
-var ce = ie("RenderService");
-var Qs = ie("SelectionService");
-var or = ie("CharacterJoinerService");
-var Re = ie("ThemeService");
-var lr = ie("LinkProviderService");
+var nt = ie("CharSizeService"), ae = ie("CoreBrowserService"), Dt = ie("MouseService"), ce = ie("RenderService"), Qs = ie("SelectionService"), or = ie("CharacterJoinerService"), Re = ie("ThemeService"), lr = ie("LinkProviderService");
 var Wn = class {
 	constructor() {
 		this.listeners = [], this.unexpectedErrorHandler = function(t) {
@@ -583,8 +558,7 @@ var Wn = class {
 	onUnexpectedExternalError(t) {
 		this.unexpectedErrorHandler(t);
 	}
-};
-var Bl = new Wn();
+}, Bl = new Wn();
 function Lt(s) {
 	Nl(s) || Bl.onUnexpectedError(s);
 }
@@ -612,8 +586,7 @@ var ar = class s extends Error {
 	static isErrorNoTelemetry(t) {
 		return t.name === "CodeExpectedError";
 	}
-};
-var Rt = class s extends Error {
+}, Rt = class s extends Error {
 	constructor(t) {
 		super(t || "An unexpected bug occurred."), Object.setPrototypeOf(this, s.prototype);
 	}
@@ -839,9 +812,7 @@ var zn;
 	}
 	O.asyncToArray = R;
 })(zn ||= {});
-var Wl = !1;
-var dt = null;
-var hr = class hr {
+var dt = null, hr = class hr {
 	constructor() {
 		this.livingDisposables = /* @__PURE__ */ new Map();
 	}
@@ -944,31 +915,6 @@ ${h.join(`
 	}
 };
 hr.idx = 0;
-function Ul(s) {
-	dt = s;
-}
-if (Wl) {
-	let s = "__is_disposable_tracked__";
-	Ul(new class {
-		trackDisposable(t) {
-			let e = (/* @__PURE__ */ new Error("Potentially leaked disposable")).stack;
-			setTimeout(() => {
-				t[s] || console.log(e);
-			}, 3e3);
-		}
-		setParent(t, e) {
-			if (t && t !== D.None) try {
-				t[s] = !0;
-			} catch {}
-		}
-		markAsDisposed(t) {
-			if (t && t !== D.None) try {
-				t[s] = !0;
-			} catch {}
-		}
-		markAsSingleton(t) {}
-	}());
-}
 function fr(s) {
 	return dt?.trackDisposable(s), s;
 }
@@ -1042,8 +988,7 @@ var dr = class dr {
 	}
 };
 dr.DISABLE_DISPOSED_WARNING = !1;
-var Ee = dr;
-var D = class {
+var Ee = dr, D = class {
 	constructor() {
 		this._store = new Ee();
 		fr(this), vi(this._store, this);
@@ -1086,8 +1031,7 @@ var kt = class kt {
 	}
 };
 kt.Undefined = new kt(void 0);
-var G = kt;
-var Ct = class {
+var G = kt, Ct = class {
 	constructor() {
 		this._first = G.Undefined;
 		this._last = G.Undefined;
@@ -1153,8 +1097,7 @@ var Ct = class {
 		for (; t !== G.Undefined;) yield t.element, t = t.next;
 	}
 };
-var zl = globalThis.performance && typeof globalThis.performance.now == "function";
-var mr = class s {
+var zl = globalThis.performance && typeof globalThis.performance.now == "function", mr = class s {
 	static create(t) {
 		return new s(t);
 	}
@@ -1170,11 +1113,7 @@ var mr = class s {
 	elapsed() {
 		return this._stopTime !== -1 ? this._stopTime - this._startTime : this._now() - this._startTime;
 	}
-};
-var Gl = !1;
-var fo = !1;
-var $l = !1;
-var $;
+}, fo = !1, $l = !1, $;
 ((Qe) => {
 	Qe.None = () => D.None;
 	function t(y) {
@@ -1454,8 +1393,7 @@ var Mt = class Mt {
 	}
 };
 Mt.all = /* @__PURE__ */ new Set(), Mt._idPool = 0;
-var $n = Mt;
-var po = -1;
+var $n = Mt, po = -1;
 var br = class br {
 	constructor(t, e, i = (br._idPool++).toString(16).padStart(3, "0")) {
 		this._errorHandler = t;
@@ -1491,8 +1429,7 @@ var br = class br {
 	}
 };
 br._idPool = 1;
-var Vn = br;
-var gi = class s {
+var Vn = br, gi = class s {
 	constructor(t) {
 		this.value = t;
 	}
@@ -1504,42 +1441,26 @@ var gi = class s {
 `).slice(2).join(`
 `));
 	}
-};
-var qn = class extends Error {
+}, qn = class extends Error {
 	constructor(t, e) {
 		super(t), this.name = "ListenerLeakError", this.stack = e;
 	}
-};
-var Yn = class extends Error {
+}, Yn = class extends Error {
 	constructor(t, e) {
 		super(t), this.name = "ListenerRefusalError", this.stack = e;
 	}
-};
-var Vl = 0;
-var Pt = class {
+}, Vl = 0, Pt = class {
 	constructor(t) {
 		this.value = t;
 		this.id = Vl++;
 	}
-};
-var ql = 2;
-var Yl = (s, t) => {
+}, ql = 2, Yl = (s, t) => {
 	if (s instanceof Pt) t(s);
 	else for (let e = 0; e < s.length; e++) {
 		let i = s[e];
 		i && t(i);
 	}
 };
-var _r;
-if (Gl) {
-	let s = [];
-	setInterval(() => {
-		s.length !== 0 && (console.warn("[LEAKING LISTENERS] GC'ed these listeners that were NOT yet disposed:"), console.warn(s.join(`
-`)), s.length = 0);
-	}, 3e3), _r = new FinalizationRegistry((t) => {
-		typeof t == "string" && s.push(t);
-	});
-}
 var v = class {
 	constructor(t) {
 		this._size = 0;
@@ -1572,14 +1493,9 @@ var v = class {
 			let r = new Pt(t), n;
 			this._leakageMon && this._size >= Math.ceil(this._leakageMon.threshold * .2) && (r.stack = gi.create(), n = this._leakageMon.check(r.stack, this._size + 1)), this._listeners ? this._listeners instanceof Pt ? (this._deliveryQueue ??= new jn(), this._listeners = [this._listeners, r]) : this._listeners.push(r) : (this._options?.onWillAddFirstListener?.(this), this._listeners = r, this._options?.onDidAddFirstListener?.(this)), this._size++;
 			let l = C(() => {
-				_r?.unregister(l), n?.(), this._removeListener(r);
+				n?.(), this._removeListener(r);
 			});
-			if (i instanceof Ee ? i.add(l) : Array.isArray(i) && i.push(l), _r) {
-				let a = (/* @__PURE__ */ new Error()).stack.split(`
-`).slice(2, 3).join(`
-`).trim(), u = /(file:|vscode-file:\/\/vscode-app)?(\/[^:]*:\d+:\d+)/.exec(a);
-				_r.register(l, u?.[2] ?? a, l);
-			}
+			i instanceof Ee ? i.add(l) : Array.isArray(i) && i.push(l);
 			return l;
 		}, this._event;
 	}
@@ -1687,11 +1603,7 @@ function mo(s) {
 	return Si.INSTANCE.getZoomFactor(s);
 }
 Si.INSTANCE.onDidChangeFullscreen;
-var Ot = typeof navigator == "object" ? navigator.userAgent : "";
-var Ei = Ot.indexOf("Firefox") >= 0;
-var Bt = Ot.indexOf("AppleWebKit") >= 0;
-var Ti = Ot.indexOf("Chrome") >= 0;
-var Sr = !Ti && Ot.indexOf("Safari") >= 0;
+var Ot = typeof navigator == "object" ? navigator.userAgent : "", Ei = Ot.indexOf("Firefox") >= 0, Bt = Ot.indexOf("AppleWebKit") >= 0, Ti = Ot.indexOf("Chrome") >= 0, Sr = !Ti && Ot.indexOf("Safari") >= 0;
 Ot.indexOf("Electron/");
 Ot.indexOf("Android");
 var vr = !1;
@@ -1704,16 +1616,7 @@ if (typeof fe.matchMedia == "function") {
 function _o() {
 	return vr;
 }
-var Nt = "en";
-var yr = !1;
-var xr = !1;
-var Ii = !1;
-var vo = !1;
-var go = !1;
-var Ir = Nt;
-var $e;
-var Ve = globalThis;
-var xe;
+var Nt = "en", yr = !1, xr = !1, Ii = !1, vo = !1, go = !1, Ir = Nt, $e, Ve = globalThis, xe;
 typeof Ve.vscode < "u" && typeof Ve.vscode.process < "u" ? xe = Ve.vscode.process : typeof process < "u" && typeof process?.versions?.node == "string" && (xe = process);
 var ra = typeof xe?.versions?.electron == "string" && xe?.type === "renderer";
 if (typeof xe == "object") {
@@ -1725,14 +1628,10 @@ if (typeof xe == "object") {
 	} catch {}
 	vo = !0;
 } else typeof navigator == "object" && !ra ? ($e = navigator.userAgent, yr = $e.indexOf("Windows") >= 0, xr = $e.indexOf("Macintosh") >= 0, ($e.indexOf("Macintosh") >= 0 || $e.indexOf("iPad") >= 0 || $e.indexOf("iPhone") >= 0) && navigator.maxTouchPoints && navigator.maxTouchPoints, Ii = $e.indexOf("Linux") >= 0, $e?.indexOf("Mobi"), go = !0, Ir = globalThis._VSCODE_NLS_LANGUAGE || Nt, navigator.language.toLowerCase()) : console.error("Unable to resolve platform.");
-var wr = yr;
-var Te = xr;
-var Zn = Ii;
+var wr = yr, Te = xr, Zn = Ii;
 var Dr = vo;
 go && typeof Ve.importScripts == "function" && Ve.origin;
-var Fe = $e;
-var st = Ir;
-var sa;
+var Fe = $e, st = Ir, sa;
 ((i) => {
 	function s() {
 		return st;
@@ -1791,11 +1690,7 @@ var yi = class {
 	strToKeyCode(t) {
 		return this._strToKeyCode[t.toLowerCase()] || 0;
 	}
-};
-var Jn = new yi();
-var To = new yi();
-var Io = new yi();
-var yo = new Array(230);
+}, Jn = new yi(), To = new yi(), Io = new yi(), yo = new Array(230);
 var Qn;
 ((o) => {
 	function s(l) {
@@ -1894,10 +1789,7 @@ function ca(s) {
 	}
 	return yo[t] || 0;
 }
-var ua = Te ? 256 : 2048;
-var ha = 512;
-var da = 1024;
-var fa = Te ? 2048 : 256;
+var ua = Te ? 256 : 2048, ha = 512, da = 1024, fa = Te ? 2048 : 256;
 var ft = class {
 	constructor(t) {
 		this._standardKeyboardEventBrand = !0;
@@ -2024,8 +1916,7 @@ var Do = Object.freeze(function(s, t) {
 	return { dispose() {
 		clearTimeout(e);
 	} };
-});
-var ma;
+}), ma;
 ((i) => {
 	function s(r) {
 		return r === i.None || r === i.Cancelled || r instanceof ts ? !0 : !r || typeof r != "object" ? !1 : typeof r.isCancellationRequested == "boolean" && typeof r.onCancellationRequested == "function";
@@ -2055,8 +1946,7 @@ var ts = class {
 	dispose() {
 		this._emitter && (this._emitter.dispose(), this._emitter = null);
 	}
-};
-var Ye = class {
+}, Ye = class {
 	constructor(t, e) {
 		this._isDisposed = !1;
 		this._token = -1, typeof t == "function" && typeof e == "number" && this.setIfNotSet(t, e);
@@ -2079,8 +1969,7 @@ var Ye = class {
 			this._token = -1, t();
 		}, e));
 	}
-};
-var kr = class {
+}, kr = class {
 	constructor() {
 		this.disposable = void 0;
 		this.isDisposed = !1;
@@ -2287,11 +2176,11 @@ function wi(s, t = 32) {
 }
 var Cr = class Cr {
 	constructor() {
-		this._h0 = 1732584193;
-		this._h1 = 4023233417;
-		this._h2 = 2562383102;
+		this._h0 = 0x67452301;
+		this._h1 = 0xefcdab89;
+		this._h2 = 0x98badcfe;
 		this._h3 = 271733878;
-		this._h4 = 3285377520;
+		this._h4 = 0xc3d2e1f0;
 		this._buff = /* @__PURE__ */ new Uint8Array(67), this._buffDV = new DataView(this._buff.buffer), this._buffLen = 0, this._totalLen = 0, this._leftoverHighSurrogate = 0, this._finished = !1;
 	}
 	update(t) {
@@ -2329,8 +2218,8 @@ var Cr = class Cr {
 		for (let c = 0; c < 64; c += 4) t.setUint32(c, e.getUint32(c, !1), !1);
 		for (let c = 64; c < 320; c += 4) t.setUint32(c, rs(t.getUint32(c - 12, !1) ^ t.getUint32(c - 32, !1) ^ t.getUint32(c - 56, !1) ^ t.getUint32(c - 64, !1), 1), !1);
 		let i = this._h0, r = this._h1, n = this._h2, o = this._h3, l = this._h4, a, u, h;
-		for (let c = 0; c < 80; c++) c < 20 ? (a = r & n | ~r & o, u = 1518500249) : c < 40 ? (a = r ^ n ^ o, u = 1859775393) : c < 60 ? (a = r & n | r & o | n & o, u = 2400959708) : (a = r ^ n ^ o, u = 3395469782), h = rs(i, 5) + a + l + u + t.getUint32(c * 4, !1) & 4294967295, l = o, o = n, n = rs(r, 30), r = i, i = h;
-		this._h0 = this._h0 + i & 4294967295, this._h1 = this._h1 + r & 4294967295, this._h2 = this._h2 + n & 4294967295, this._h3 = this._h3 + o & 4294967295, this._h4 = this._h4 + l & 4294967295;
+		for (let c = 0; c < 80; c++) c < 20 ? (a = r & n | ~r & o, u = 0x5a827999) : c < 40 ? (a = r ^ n ^ o, u = 0x6ed9eba1) : c < 60 ? (a = r & n | r & o | n & o, u = 0x8f1bbcdc) : (a = r ^ n ^ o, u = 0xca62c1d6), h = rs(i, 5) + a + l + u + t.getUint32(c * 4, !1) & 0xffffffff, l = o, o = n, n = rs(r, 30), r = i, i = h;
+		this._h0 = this._h0 + i & 0xffffffff, this._h1 = this._h1 + r & 0xffffffff, this._h2 = this._h2 + n & 0xffffffff, this._h3 = this._h3 + o & 0xffffffff, this._h4 = this._h4 + l & 0xffffffff;
 	}
 };
 Cr._bigBlock32 = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(320));
@@ -2409,8 +2298,7 @@ function xa(s) {
 var os = function(t, e, i, r) {
 	let n = i;
 	return e === "click" || e === "mousedown" || e === "contextmenu" ? n = ya(be(t), i) : (e === "keydown" || e === "keypress" || e === "keyup") && (n = xa(i)), L(t, e, n, r);
-};
-var mt;
+}, mt;
 var Mr = class extends kr {
 	constructor(t) {
 		super(), this.defaultTarget = t && be(t);
@@ -2418,8 +2306,7 @@ var Mr = class extends kr {
 	cancelAndSet(t, e, i) {
 		return super.cancelAndSet(t, e, i ?? this.defaultTarget);
 	}
-};
-var Di = class {
+}, Di = class {
 	constructor(t, e = 0) {
 		this._runner = t, this.priority = e, this._canceled = !1;
 	}
@@ -2932,8 +2819,7 @@ var lt = class extends D {
 		return Pr.ignoreTarget(t);
 	}
 };
-var Uo = 11;
-var Or = class extends lt {
+var Uo = 11, Or = class extends lt {
 	constructor(t) {
 		super(), this._onActivate = t.onActivate, this.bgDomNode = document.createElement("div"), this.bgDomNode.className = "arrow-background", this.bgDomNode.style.position = "absolute", this.bgDomNode.style.width = t.bgWidth + "px", this.bgDomNode.style.height = t.bgHeight + "px", typeof t.top < "u" && (this.bgDomNode.style.top = "0px"), typeof t.left < "u" && (this.bgDomNode.style.left = "0px"), typeof t.bottom < "u" && (this.bgDomNode.style.bottom = "0px"), typeof t.right < "u" && (this.bgDomNode.style.right = "0px"), this.domNode = document.createElement("div"), this.domNode.className = t.className, this.domNode.style.position = "absolute", this.domNode.style.width = Uo + "px", this.domNode.style.height = Uo + "px", typeof t.top < "u" && (this.domNode.style.top = t.top + "px"), typeof t.left < "u" && (this.domNode.style.left = t.left + "px"), typeof t.bottom < "u" && (this.domNode.style.bottom = t.bottom + "px"), typeof t.right < "u" && (this.domNode.style.right = t.right + "px"), this._pointerMoveMonitor = this._register(new Wt()), this._register(os(this.bgDomNode, Y.POINTER_DOWN, (e) => this._arrowPointerDown(e))), this._register(os(this.domNode, Y.POINTER_DOWN, (e) => this._arrowPointerDown(e))), this._pointerdownRepeatTimer = this._register(new Mr()), this._pointerdownScheduleRepeatTimer = this._register(new Ye());
 	}
@@ -2986,8 +2872,7 @@ var cs = class s {
 			scrollTopChanged: a
 		};
 	}
-};
-var Ri = class extends D {
+}, Ri = class extends D {
 	constructor(e) {
 		super();
 		this._scrollableBrand = void 0;
@@ -3060,8 +2945,7 @@ var Ri = class extends D {
 		let r = this._state;
 		r.equals(e) || (this._state = e, this._onScroll.fire(this._state.createScrollEvent(r, i)));
 	}
-};
-var Br = class {
+}, Br = class {
 	constructor(t, e, i) {
 		this.scrollLeft = t, this.scrollTop = e, this.isDone = i;
 	}
@@ -3159,8 +3043,7 @@ var Fr = class extends D {
 		this._revealTimer.cancel(), this._isVisible && (this._isVisible = !1, this._domNode?.setClassName(this._invisibleClassName + (t ? " fade" : "")));
 	}
 };
-var Ca = 140;
-var Ut = class extends lt {
+var Ca = 140, Ut = class extends lt {
 	constructor(t) {
 		super(), this._lazyRender = t.lazyRender, this._host = t.host, this._scrollable = t.scrollable, this._scrollByPage = t.scrollByPage, this._scrollbarState = t.scrollbarState, this._visibilityController = this._register(new Fr(t.visibility, "visible scrollbar " + t.extraScrollbarClassName, "invisible scrollbar " + t.extraScrollbarClassName)), this._visibilityController.setIsNeeded(this._scrollbarState.isNeeded()), this._pointerMoveMonitor = this._register(new Wt()), this._shouldRender = !0, this.domNode = _t(document.createElement("div")), this.domNode.setAttribute("role", "presentation"), this.domNode.setAttribute("aria-hidden", "true"), this._visibilityController.setDomNode(this.domNode), this.domNode.setPosition("absolute"), this._register(L(this.domNode.domNode, Y.POINTER_DOWN, (e) => this._domNodePointerDown(e)));
 	}
@@ -3404,15 +3287,11 @@ var Ur = class extends Ut {
 		this.updateScrollbarSize(t.vertical === 2 ? 0 : t.verticalScrollbarSize), this._scrollbarState.setOppositeScrollbarSize(0), this._visibilityController.setVisibility(t.vertical), this._scrollByPage = t.scrollByPage;
 	}
 };
-var Ma = 500;
-var Ko = 50;
-var zo = !0;
-var us = class {
+var Ma = 500, Ko = 50, zo = !0, us = class {
 	constructor(t, e, i) {
 		this.timestamp = t, this.deltaX = e, this.deltaY = i, this.score = 0;
 	}
-};
-var zr = class zr {
+}, zr = class zr {
 	constructor() {
 		this._capacity = 5, this._memory = [], this._front = -1, this._rear = -1;
 	}
@@ -3450,8 +3329,7 @@ var zr = class zr {
 	}
 };
 zr.INSTANCE = new zr();
-var hs = zr;
-var ds = class extends lt {
+var hs = zr, ds = class extends lt {
 	constructor(e, i, r) {
 		super();
 		this._onScroll = this._register(new v());
@@ -3827,20 +3705,17 @@ var We = {
 	left: 0,
 	center: 0,
 	right: 0
-};
-var at = {
+}, at = {
 	full: 0,
 	left: 0,
 	center: 0,
 	right: 0
-};
-var Li = {
+}, Li = {
 	full: 0,
 	left: 0,
 	center: 0,
 	right: 0
-};
-var bt = class extends D {
+}, bt = class extends D {
 	constructor(e, i, r, n, o, l, a, u) {
 		super();
 		this._viewportElement = e;
@@ -4006,15 +3881,10 @@ $t = M([
 	S(4, ge),
 	S(5, ce)
 ], $t);
-var ue = 0;
-var he = 0;
-var de = 0;
-var J = 0;
-var ps = {
+var ue = 0, he = 0, de = 0, J = 0, ps = {
 	css: "#00000000",
 	rgba: 0
-};
-var j;
+}, j;
 ((i) => {
 	function s(r, n, o, l) {
 		return l !== void 0 ? `#${vt(r)}${vt(n)}${vt(o)}${vt(l)}` : `#${vt(r)}${vt(n)}${vt(o)}`;
@@ -4217,8 +4087,7 @@ var Vr = class extends De {
 			this.getCode()
 		];
 	}
-};
-var ct = class {
+}, ct = class {
 	constructor(t) {
 		this._bufferService = t;
 		this._characterJoiners = [];
@@ -4410,8 +4279,8 @@ var Vt = class {
 			}
 			let tt, Qi, pi = !1;
 			this._decorationService.forEachDecorationAtCell(y, e, void 0, (W) => {
-				W.options.layer !== "top" && pi || (W.backgroundColorRGB && (ht = 50331648, me = W.backgroundColorRGB.rgba >> 8 & 16777215, tt = W.backgroundColorRGB), W.foregroundColorRGB && (et = 50331648, le = W.foregroundColorRGB.rgba >> 8 & 16777215, Qi = W.foregroundColorRGB), pi = W.options.layer === "top");
-			}), !pi && N && (tt = this._coreBrowserService.isFocused ? p.selectionBackgroundOpaque : p.selectionInactiveBackgroundOpaque, me = tt.rgba >> 8 & 16777215, ht = 50331648, pi = !0, p.selectionForeground && (et = 50331648, le = p.selectionForeground.rgba >> 8 & 16777215, Qi = p.selectionForeground)), pi && V.push("xterm-decoration-top");
+				W.options.layer !== "top" && pi || (W.backgroundColorRGB && (ht = 50331648, me = W.backgroundColorRGB.rgba >> 8 & 0xffffff, tt = W.backgroundColorRGB), W.foregroundColorRGB && (et = 50331648, le = W.foregroundColorRGB.rgba >> 8 & 0xffffff, Qi = W.foregroundColorRGB), pi = W.options.layer === "top");
+			}), !pi && N && (tt = this._coreBrowserService.isFocused ? p.selectionBackgroundOpaque : p.selectionInactiveBackgroundOpaque, me = tt.rgba >> 8 & 0xffffff, ht = 50331648, pi = !0, p.selectionForeground && (et = 50331648, le = p.selectionForeground.rgba >> 8 & 0xffffff, Qi = p.selectionForeground)), pi && V.push("xterm-decoration-top");
 			let it;
 			switch (ht) {
 				case 16777216:
@@ -4549,14 +4418,7 @@ var ms = class {
 function Yo() {
 	return new ms();
 }
-var _s = "xterm-dom-renderer-owner-";
-var Le = "xterm-rows";
-var jr = "xterm-fg-";
-var jo = "xterm-bg-";
-var ki = "xterm-focus";
-var Xr = "xterm-selection";
-var Na = 1;
-var Yt = class extends D {
+var _s = "xterm-dom-renderer-owner-", Le = "xterm-rows", jr = "xterm-fg-", jo = "xterm-bg-", ki = "xterm-focus", Xr = "xterm-selection", Na = 1, Yt = class extends D {
 	constructor(e, i, r, n, o, l, a, u, h, c, d, _, p, m) {
 		super();
 		this._terminal = e;
@@ -4724,8 +4586,7 @@ var Zr = class extends D {
 	_validateAndSet(e, i) {
 		e !== void 0 && e > 0 && i !== void 0 && i > 0 && (this._result.width = e, this._result.height = i);
 	}
-};
-var bs = class extends Zr {
+}, bs = class extends Zr {
 	constructor(e, i, r) {
 		super();
 		this._document = e;
@@ -4736,8 +4597,7 @@ var bs = class extends Zr {
 	measure() {
 		return this._measureElement.style.fontFamily = this._optionsService.rawOptions.fontFamily, this._measureElement.style.fontSize = `${this._optionsService.rawOptions.fontSize}px`, this._validateAndSet(Number(this._measureElement.offsetWidth) / 32, Number(this._measureElement.offsetHeight)), this._result;
 	}
-};
-var vs = class extends Zr {
+}, vs = class extends Zr {
 	constructor(e) {
 		super();
 		this._optionsService = e;
@@ -4778,8 +4638,7 @@ var Jr = class extends D {
 	get isFocused() {
 		return this._cachedIsFocused === void 0 && (this._cachedIsFocused = this._isFocused && this._textarea.ownerDocument.hasFocus(), queueMicrotask(() => this._cachedIsFocused = void 0)), this._cachedIsFocused;
 	}
-};
-var gs = class extends D {
+}, gs = class extends D {
 	constructor(e) {
 		super();
 		this._parentWindow = e;
@@ -4887,12 +4746,7 @@ Ll(tn, {
 	isSafari: () => Zo,
 	isWindows: () => Es
 });
-var Mi = typeof process < "u" && "title" in process;
-var Pi = Mi ? "node" : navigator.userAgent;
-var Oi = Mi ? "node" : navigator.platform;
-var Ss = Pi.includes("Firefox");
-var Fa = Pi.includes("Edge");
-var Zo = /^((?!chrome|android).)*safari/i.test(Pi);
+var Mi = typeof process < "u" && "title" in process, Pi = Mi ? "node" : navigator.userAgent, Oi = Mi ? "node" : navigator.platform, Ss = Pi.includes("Firefox"), Fa = Pi.includes("Edge"), Zo = /^((?!chrome|android).)*safari/i.test(Pi);
 function Ha() {
 	if (!Zo) return 0;
 	let s = Pi.match(/Version\/(\d+)/);
@@ -4903,17 +4757,12 @@ var Zt = [
 	"MacIntel",
 	"MacPPC",
 	"Mac68K"
-].includes(Oi);
-var Wa = Oi === "iPad";
-var Ua = Oi === "iPhone";
-var Es = [
+].includes(Oi), Wa = Oi === "iPad", Ua = Oi === "iPhone", Es = [
 	"Windows",
 	"Win16",
 	"Win32",
 	"WinCE"
-].includes(Oi);
-var Bi = Oi.indexOf("Linux") >= 0;
-var Ts = /\bCrOS\b/.test(Pi);
+].includes(Oi), Bi = Oi.indexOf("Linux") >= 0, Ts = /\bCrOS\b/.test(Pi);
 var rn = class {
 	constructor() {
 		this._tasks = [];
@@ -4944,8 +4793,7 @@ var rn = class {
 		}
 		this.clear();
 	}
-};
-var Is = class extends rn {
+}, Is = class extends rn {
 	_requestCallback(t) {
 		return setTimeout(() => t(this._createDeadline(16)));
 	}
@@ -4956,17 +4804,14 @@ var Is = class extends rn {
 		let e = performance.now() + t;
 		return { timeRemaining: () => Math.max(0, e - performance.now()) };
 	}
-};
-var ys = class extends rn {
+}, ys = class extends rn {
 	_requestCallback(t) {
 		return requestIdleCallback(t);
 	}
 	_cancelCallback(t) {
 		cancelIdleCallback(t);
 	}
-};
-var Jt = !Mi && "requestIdleCallback" in window ? ys : Is;
-var nn = class {
+}, Jt = !Mi && "requestIdleCallback" in window ? ys : Is, nn = class {
 	constructor() {
 		this._queue = new Jt();
 	}
@@ -5246,11 +5091,7 @@ function ws(s, t) {
 	if (s.start.y > s.end.y) throw new Error(`Buffer range end (${s.end.x}, ${s.end.y}) cannot be before start (${s.start.x}, ${s.start.y})`);
 	return t * (s.end.y - s.start.y) + (s.end.x - s.start.x + 1);
 }
-var Ds = 50;
-var Ya = 15;
-var ja = 50;
-var Xa = 500;
-var Ja = /* @__PURE__ */ new RegExp("\xA0", "g");
+var Ds = 50, Ya = 15, ja = 50, Xa = 500, Ja = /* @__PURE__ */ new RegExp("\xA0", "g");
 var ei = class extends D {
 	constructor(e, i, r, n, o, l, a, u, h) {
 		super();
@@ -5648,16 +5489,10 @@ var re = Object.freeze((() => {
 	}
 	return s;
 })());
-var St = z.toColor("#ffffff");
-var Ki = z.toColor("#000000");
-var tl = z.toColor("#ffffff");
-var il = Ki;
-var Ui = {
+var St = z.toColor("#ffffff"), Ki = z.toColor("#000000"), tl = z.toColor("#ffffff"), il = Ki, Ui = {
 	css: "rgba(255, 255, 255, 0.3)",
-	rgba: 4294967117
-};
-var Qa = St;
-var ti = class extends D {
+	rgba: 0xffffff4d
+}, Qa = St, ti = class extends D {
 	constructor(e) {
 		super();
 		this._optionsService = e;
@@ -5753,8 +5588,7 @@ var Rs = class {
 	get(t) {
 		return this._entries.get(t);
 	}
-};
-var ln = class {
+}, ln = class {
 	constructor() {
 		this._services = new Rs();
 		this._services.set(xt, this);
@@ -5784,9 +5618,7 @@ var ec = {
 	warn: 3,
 	error: 4,
 	off: 5
-};
-var tc = "xterm.js: ";
-var ii = class extends D {
+}, tc = "xterm.js: ", ii = class extends D {
 	constructor(e) {
 		super();
 		this._optionsService = e;
@@ -5907,10 +5739,7 @@ var zi = class extends D {
 	}
 };
 var B = 3;
-var X = Object.freeze(new De());
-var an = 0;
-var Ls = 2;
-var Ze = class s {
+var X = Object.freeze(new De()), an = 0, Ls = 2, Ze = class s {
 	constructor(t, e, i = !1) {
 		this.isWrapped = i;
 		this._combined = {};
@@ -5941,7 +5770,7 @@ var Ze = class s {
 		return this._data[t * B + 0] >> 22;
 	}
 	hasWidth(t) {
-		return this._data[t * B + 0] & 12582912;
+		return this._data[t * B + 0] & 0xc00000;
 	}
 	getFg(t) {
 		return this._data[t * B + 1];
@@ -5977,7 +5806,7 @@ var Ze = class s {
 	}
 	addCodepointToCell(t, e, i) {
 		let r = this._data[t * B + 0];
-		r & 2097152 ? this._combined[t] += Ce(e) : r & 2097151 ? (this._combined[t] = Ce(r & 2097151) + Ce(e), r &= -2097152, r |= 2097152) : r = e | 1 << 22, i && (r &= -12582913, r |= i << 22), this._data[t * B + 0] = r;
+		r & 2097152 ? this._combined[t] += Ce(e) : r & 2097151 ? (this._combined[t] = Ce(r & 2097151) + Ce(e), r &= -2097152, r |= 2097152) : r = e | 1 << 22, i && (r &= -0xc00001, r |= i << 22), this._data[t * B + 0] = r;
 	}
 	insertCells(t, e, i) {
 		if (t %= this.length, t && this.getWidth(t - 1) === 2 && this.setCellFromCodepoint(t - 1, 0, 1, i), e < this.length - t) {
@@ -6177,8 +6006,7 @@ var un = class un {
 };
 un._nextId = 1;
 var cn = un;
-var ne = {};
-var Je = ne.B;
+var ne = {}, Je = ne.B;
 ne[0] = {
 	"`": "◆",
 	a: "▒",
@@ -6329,8 +6157,7 @@ ne["="] = {
 	"}": "ü",
 	"~": "û"
 };
-var cl = 4294967295;
-var $i = class {
+var cl = 0xffffffff, $i = class {
 	constructor(t, e, i) {
 		this._hasScrollback = t;
 		this._optionsService = e;
@@ -6583,9 +6410,7 @@ var hn = class extends D {
 		this._normal.setupTabStops(e), this._alt.setupTabStops(e);
 	}
 };
-var ks = 2;
-var Cs = 1;
-var ni = class extends D {
+var ks = 2, Cs = 1, ni = class extends D {
 	constructor(e) {
 		super();
 		this.isUserScrolling = !1;
@@ -6684,8 +6509,7 @@ var si = {
 	termName: "xterm",
 	cancelEvents: !1,
 	overviewRuler: {}
-};
-var nc = [
+}, nc = [
 	"normal",
 	"bold",
 	"100",
@@ -6697,8 +6521,7 @@ var nc = [
 	"700",
 	"800",
 	"900"
-];
-var dn = class extends D {
+], dn = class extends D {
 	constructor(e) {
 		super();
 		this._onOptionChange = this._register(new v());
@@ -6762,7 +6585,7 @@ var dn = class extends D {
 				i = Math.max(1, Math.min(21, Math.round(i * 10) / 10));
 				break;
 			case "scrollback":
-				if (i = Math.min(i, 4294967295), i < 0) throw new Error(`${e} cannot be less than 0, value: ${i}`);
+				if (i = Math.min(i, 0xffffffff), i < 0) throw new Error(`${e} cannot be less than 0, value: ${i}`);
 				break;
 			case "fastScrollSensitivity":
 			case "scrollSensitivity":
@@ -6786,8 +6609,7 @@ function oi(s, t = 5) {
 	for (let i in s) e[i] = t <= 1 ? s[i] : s[i] && oi(s[i], t - 1);
 	return e;
 }
-var ul = Object.freeze({ insertMode: !1 });
-var hl = Object.freeze({
+var ul = Object.freeze({ insertMode: !1 }), hl = Object.freeze({
 	applicationCursorKeys: !1,
 	applicationKeypad: !1,
 	bracketedPasteMode: !1,
@@ -6798,8 +6620,7 @@ var hl = Object.freeze({
 	sendFocus: !1,
 	synchronizedOutput: !1,
 	wraparound: !0
-});
-var li = class extends D {
+}), li = class extends D {
 	constructor(e, i, r) {
 		super();
 		this._bufferService = e;
@@ -6860,8 +6681,7 @@ function Ms(s, t) {
 	let e = (s.ctrl ? 16 : 0) | (s.shift ? 4 : 0) | (s.alt ? 8 : 0);
 	return s.button === 4 ? (e |= 64, e |= s.action) : (e |= s.button & 3, s.button & 4 && (e |= 64), s.button & 8 && (e |= 128), s.action === 32 ? e |= 32 : s.action === 0 && !t && (e |= 3)), e;
 }
-var Ps = String.fromCharCode;
-var fl = {
+var Ps = String.fromCharCode, fl = {
 	DEFAULT: (s) => {
 		let t = [
 			Ms(s, !1) + 32,
@@ -6878,8 +6698,7 @@ var fl = {
 		let t = s.action === 0 && s.button !== 4 ? "m" : "M";
 		return `\x1B[<${Ms(s, !0)};${s.x};${s.y}${t}`;
 	}
-};
-var ai = class extends D {
+}, ai = class extends D {
 	constructor(e, i, r) {
 		super();
 		this._bufferService = e;
@@ -7087,8 +6906,7 @@ var Os = [
 	[65056, 65059],
 	[65279, 65279],
 	[65529, 65531]
-];
-var ac = [
+], ac = [
 	[68097, 68099],
 	[68101, 68102],
 	[68108, 68111],
@@ -7102,8 +6920,7 @@ var ac = [
 	[917505, 917505],
 	[917536, 917631],
 	[917760, 917999]
-];
-var se;
+], se;
 function cc(s, t) {
 	let e = 0, i = t.length - 1, r;
 	if (s < t[0][0] || s > t[i][1]) return !1;
@@ -7151,7 +6968,7 @@ var Ae = class s {
 		return t >> 3;
 	}
 	static createPropertyValue(t, e, i = !1) {
-		return (t & 16777215) << 3 | (e & 3) << 1 | (i ? 1 : 0);
+		return (t & 0xffffff) << 3 | (e & 3) << 1 | (i ? 1 : 0);
 	}
 	dispose() {
 		this._onChange.dispose();
@@ -7209,9 +7026,7 @@ function Bs(s) {
 	let e = s.buffer.lines.get(s.buffer.ybase + s.buffer.y - 1)?.get(s.cols - 1), i = s.buffer.lines.get(s.buffer.ybase + s.buffer.y);
 	i && e && (i.isWrapped = e[3] !== 0 && e[3] !== 32);
 }
-var Vi = 2147483647;
-var uc = 256;
-var ci = class s {
+var Vi = 0x7fffffff, uc = 256, ci = class s {
 	constructor(t = 32, e = 32) {
 		this.maxLength = t;
 		this.maxSubParamsLength = e;
@@ -7284,8 +7099,7 @@ var ci = class s {
 		i[e - 1] = ~r ? Math.min(r * 10 + t, Vi) : t;
 	}
 };
-var qi = [];
-var mn = class {
+var qi = [], mn = class {
 	constructor() {
 		this._state = 0;
 		this._active = qi;
@@ -7361,8 +7175,7 @@ var mn = class {
 			this._active = qi, this._id = -1, this._state = 0;
 		}
 	}
-};
-var pe = class {
+}, pe = class {
 	constructor(t) {
 		this._handler = t;
 		this._data = "";
@@ -7381,8 +7194,7 @@ var pe = class {
 		return this._data = "", this._hitLimit = !1, e;
 	}
 };
-var Yi = [];
-var _n = class {
+var Yi = [], _n = class {
 	constructor() {
 		this._handlers = Object.create(null);
 		this._active = Yi;
@@ -7435,8 +7247,7 @@ var _n = class {
 		}
 		this._active = Yi, this._ident = 0;
 	}
-};
-var ji = new ci();
+}, ji = new ci();
 ji.addParam(0);
 var Xi = class {
 	constructor(t) {
@@ -7471,9 +7282,7 @@ var Fs = class {
 	addMany(t, e, i, r) {
 		for (let n = 0; n < t.length; n++) this.table[e << 8 | t[n]] = i << 4 | r;
 	}
-};
-var ke = 160;
-var hc = function() {
+}, ke = 160, hc = function() {
 	let s = new Fs(4095), e = Array.apply(null, Array(256)).map((a, u) => u), i = (a, u) => e.slice(a, u), r = i(32, 127), n = i(0, 24);
 	n.push(25), n.push.apply(n, i(28, 32));
 	let o = i(0, 14), l;
@@ -7528,8 +7337,7 @@ var hc = function() {
 		24,
 		26
 	], 13, 14, 0), s.add(ke, 0, 2, 0), s.add(ke, 8, 5, 8), s.add(ke, 6, 0, 6), s.add(ke, 11, 0, 11), s.add(ke, 13, 13, 13), s;
-}();
-var bn = class extends D {
+}(), bn = class extends D {
 	constructor(e = hc) {
 		super();
 		this._transitions = e;
@@ -7768,8 +7576,7 @@ var bn = class extends D {
 		}
 	}
 };
-var dc = /^([\da-f])\/([\da-f])\/([\da-f])$|^([\da-f]{2})\/([\da-f]{2})\/([\da-f]{2})$|^([\da-f]{3})\/([\da-f]{3})\/([\da-f]{3})$|^([\da-f]{4})\/([\da-f]{4})\/([\da-f]{4})$/;
-var fc = /^[\da-f]+$/;
+var dc = /^([\da-f])\/([\da-f])\/([\da-f])$|^([\da-f]{2})\/([\da-f]{2})\/([\da-f]{2})$|^([\da-f]{3})\/([\da-f]{3})\/([\da-f]{3})$|^([\da-f]{4})\/([\da-f]{4})\/([\da-f]{4})$/, fc = /^[\da-f]+$/;
 function Ws(s) {
 	if (!s) return;
 	let t = s.toLowerCase();
@@ -7822,9 +7629,7 @@ var mc = {
 	"+": 3,
 	"-": 1,
 	".": 2
-};
-var ut = 131072;
-var _l = 10;
+}, ut = 131072, _l = 10;
 function bl(s, t) {
 	if (s > 24) return t.setWinLines || !1;
 	switch (s) {
@@ -7853,9 +7658,7 @@ function bl(s, t) {
 	}
 	return !1;
 }
-var vl = 5e3;
-var gl = 0;
-var vn = class extends D {
+var vl = 5e3, gl = 0, vn = class extends D {
 	constructor(e, i, r, n, o, l, a, u, h = new bn()) {
 		super();
 		this._bufferService = e;
@@ -8544,7 +8347,7 @@ var vn = class extends D {
 	charAttributes(e) {
 		if (e.length === 1 && e.params[0] === 0) return this._processSGR0(this._curAttrData), !0;
 		let i = e.length, r, n = this._curAttrData;
-		for (let o = 0; o < i; o++) r = e.params[o], r >= 30 && r <= 37 ? (n.fg &= -50331904, n.fg |= 16777216 | r - 30) : r >= 40 && r <= 47 ? (n.bg &= -50331904, n.bg |= 16777216 | r - 40) : r >= 90 && r <= 97 ? (n.fg &= -50331904, n.fg |= r - 90 | 16777224) : r >= 100 && r <= 107 ? (n.bg &= -50331904, n.bg |= r - 100 | 16777224) : r === 0 ? this._processSGR0(n) : r === 1 ? n.fg |= 134217728 : r === 3 ? n.bg |= 67108864 : r === 4 ? (n.fg |= 268435456, this._processUnderline(e.hasSubParams(o) ? e.getSubParams(o)[0] : 1, n)) : r === 5 ? n.fg |= 536870912 : r === 7 ? n.fg |= 67108864 : r === 8 ? n.fg |= 1073741824 : r === 9 ? n.fg |= 2147483648 : r === 2 ? n.bg |= 134217728 : r === 21 ? this._processUnderline(2, n) : r === 22 ? (n.fg &= -134217729, n.bg &= -134217729) : r === 23 ? n.bg &= -67108865 : r === 24 ? (n.fg &= -268435457, this._processUnderline(0, n)) : r === 25 ? n.fg &= -536870913 : r === 27 ? n.fg &= -67108865 : r === 28 ? n.fg &= -1073741825 : r === 29 ? n.fg &= 2147483647 : r === 39 ? (n.fg &= -67108864, n.fg |= X.fg & 16777215) : r === 49 ? (n.bg &= -67108864, n.bg |= X.bg & 16777215) : r === 38 || r === 48 || r === 58 ? o += this._extractColor(e, o, n) : r === 53 ? n.bg |= 1073741824 : r === 55 ? n.bg &= -1073741825 : r === 59 ? (n.extended = n.extended.clone(), n.extended.underlineColor = -1, n.updateExtended()) : r === 100 ? (n.fg &= -67108864, n.fg |= X.fg & 16777215, n.bg &= -67108864, n.bg |= X.bg & 16777215) : this._logService.debug("Unknown SGR attribute: %d.", r);
+		for (let o = 0; o < i; o++) r = e.params[o], r >= 30 && r <= 37 ? (n.fg &= -50331904, n.fg |= 16777216 | r - 30) : r >= 40 && r <= 47 ? (n.bg &= -50331904, n.bg |= 16777216 | r - 40) : r >= 90 && r <= 97 ? (n.fg &= -50331904, n.fg |= r - 90 | 16777224) : r >= 100 && r <= 107 ? (n.bg &= -50331904, n.bg |= r - 100 | 16777224) : r === 0 ? this._processSGR0(n) : r === 1 ? n.fg |= 0x8000000 : r === 3 ? n.bg |= 67108864 : r === 4 ? (n.fg |= 268435456, this._processUnderline(e.hasSubParams(o) ? e.getSubParams(o)[0] : 1, n)) : r === 5 ? n.fg |= 536870912 : r === 7 ? n.fg |= 67108864 : r === 8 ? n.fg |= 0x40000000 : r === 9 ? n.fg |= 0x80000000 : r === 2 ? n.bg |= 0x8000000 : r === 21 ? this._processUnderline(2, n) : r === 22 ? (n.fg &= -0x8000001, n.bg &= -0x8000001) : r === 23 ? n.bg &= -67108865 : r === 24 ? (n.fg &= -268435457, this._processUnderline(0, n)) : r === 25 ? n.fg &= -536870913 : r === 27 ? n.fg &= -67108865 : r === 28 ? n.fg &= -0x40000001 : r === 29 ? n.fg &= 0x7fffffff : r === 39 ? (n.fg &= -67108864, n.fg |= X.fg & 0xffffff) : r === 49 ? (n.bg &= -67108864, n.bg |= X.bg & 0xffffff) : r === 38 || r === 48 || r === 58 ? o += this._extractColor(e, o, n) : r === 53 ? n.bg |= 0x40000000 : r === 55 ? n.bg &= -0x40000001 : r === 59 ? (n.extended = n.extended.clone(), n.extended.underlineColor = -1, n.updateExtended()) : r === 100 ? (n.fg &= -67108864, n.fg |= X.fg & 0xffffff, n.bg &= -67108864, n.bg |= X.bg & 0xffffff) : this._logService.debug("Unknown SGR attribute: %d.", r);
 		return !0;
 	}
 	deviceStatus(e) {
@@ -8780,8 +8583,7 @@ var vn = class extends D {
 	markRangeDirty(e, i) {
 		this._dirtyRowTracker.markRangeDirty(e, i);
 	}
-};
-var Zi = class {
+}, Zi = class {
 	constructor(t) {
 		this._bufferService = t;
 		this.clearRange();
@@ -8803,10 +8605,7 @@ Zi = M([S(0, F)], Zi);
 function Sl(s) {
 	return 0 <= s && s < 256;
 }
-var _c = 5e7;
-var El = 12;
-var bc = 50;
-var gn = class extends D {
+var _c = 5e7, El = 12, bc = 50, gn = class extends D {
 	constructor(e) {
 		super();
 		this._action = e;
@@ -8836,7 +8635,7 @@ var gn = class extends D {
 			let n = this._callbacks.shift();
 			n && n();
 		}
-		this._pendingData = 0, this._bufferOffset = 2147483647, this._isSyncWriting = !1, this._syncCalls = 0;
+		this._pendingData = 0, this._bufferOffset = 0x7fffffff, this._isSyncWriting = !1, this._syncCalls = 0;
 	}
 	write(e, i) {
 		if (this._pendingData > _c) throw new Error("write data discarded, use flow control to avoid losing data");
@@ -8912,8 +8711,7 @@ var ui = class {
 	}
 };
 ui = M([S(0, F)], ui);
-var Tl = !1;
-var Sn = class extends D {
+var Tl = !1, Sn = class extends D {
 	constructor(e) {
 		super();
 		this._windowsWrappingHeuristics = this._register(new ye());
@@ -9149,8 +8947,7 @@ function Il(s, t, e, i) {
 	}
 	return r;
 }
-var ee = 0;
-var En = class {
+var ee = 0, En = class {
 	constructor(t) {
 		this._getKey = t;
 		this._array = [];
@@ -9220,9 +9017,7 @@ var En = class {
 		return e;
 	}
 };
-var Us = 0;
-var yl = 0;
-var Tn = class extends D {
+var Us = 0, yl = 0, Tn = class extends D {
 	constructor() {
 		super();
 		this._decorations = new En((e) => e?.marker.line);
@@ -9259,8 +9054,7 @@ var Tn = class extends D {
 			Us = o.options.x ?? 0, yl = Us + (o.options.width ?? 1), e >= Us && e < yl && (!r || (o.options.layer ?? "bottom") === r) && n(o);
 		});
 	}
-};
-var Ks = class extends Ee {
+}, Ks = class extends Ee {
 	constructor(e) {
 		super();
 		this.options = e;
@@ -9282,8 +9076,7 @@ var Ks = class extends Ee {
 		this._onDispose.fire(), super.dispose();
 	}
 };
-var Sc = 1e3;
-var In = class {
+var Sc = 1e3, In = class {
 	constructor(t, e = Sc) {
 		this._renderCallback = t;
 		this._debounceThresholdMS = e;
@@ -9311,8 +9104,7 @@ var In = class {
 	}
 };
 var xl = 20;
-var wl = !1;
-var Tt = class extends D {
+var wl = !1, Tt = class extends D {
 	constructor(e, i, r, n) {
 		super();
 		this._terminal = e;
@@ -10165,9 +9957,7 @@ var Ln = class {
 		this._core.unicodeService.activeVersion = t;
 	}
 };
-var Ic = ["cols", "rows"];
-var Ue = 0;
-var Dl = class extends D {
+var Ic = ["cols", "rows"], Ue = 0, Dl = class extends D {
 	constructor(t) {
 		super(), this._core = this._register(new yn(t)), this._addonManager = this._register(new xn()), this._publicOptions = { ...this._core.options };
 		let e = (r) => this._core.options[r], i = (r, n) => {
