@@ -29,12 +29,12 @@ final class DeletionHandling {
     static final String FOREGROUND = "foregroundDeletion";
 
     private final KindDefinition kind;
-    private final ResourceStrategy rules;
+    private final ResourceStrategy strategy;
     private final ObjectFormat format;
 
-    DeletionHandling(KindDefinition kind, ResourceStrategy rules, ObjectFormat format) {
+    DeletionHandling(KindDefinition kind, ResourceStrategy strategy, ObjectFormat format) {
         this.kind = kind;
-        this.rules = rules;
+        this.strategy = strategy;
         this.format = format;
     }
 
@@ -55,7 +55,7 @@ final class DeletionHandling {
                 preconditions.path("uid").asText(""),
                 preconditions.path("resourceVersion").asText(""),
                 options);
-        return decide(current, delete, next -> rules.prepareEviction(next, now), now);
+        return decide(current, delete, next -> strategy.prepareEviction(next, now), now);
     }
 
     private Decision decide(
@@ -65,11 +65,11 @@ final class DeletionHandling {
             return JournalEntries.deleted(current, current, delete.options(), now);
         }
         ObjectNode next = Before.normalForm(current, delete.options(), format);
-        long grace = rules.graceSeconds(next, delete.gracePeriodSeconds());
-        setPropagation(next, propagation(next, delete.propagation(), rules.defaultPropagation()));
+        long grace = strategy.graceSeconds(next, delete.gracePeriodSeconds());
+        setPropagation(next, propagation(next, delete.propagation(), strategy.defaultPropagation()));
 
         boolean held = grace > 0
-                || rules.holdsDeletion(next)
+                || strategy.holdsDeletion(next)
                 || !next.path("metadata").path("finalizers").isEmpty();
         if (!held && !current.header().terminating()) {
             if (kind.resource().equals(Resources.PODS)) {
@@ -84,13 +84,13 @@ final class DeletionHandling {
         markDeleted(next, grace, now);
         List<DomainEvent> facts = List.of(new DomainEvent.DeletionRequested(grace));
         Decision decision =
-                JournalEntries.changed(current, before, next, rules, facts, delete.options(), "delete", now);
+                JournalEntries.changed(current, before, next, strategy, facts, delete.options(), "delete", now);
         return JournalEntries.warn(decision, ObjectWarnings.delete(kind, delete.propagation()));
     }
 
     /** Whether it is clear without parsing the object that nothing holds it. */
     private boolean isUnhindered(StoredObject current, WriteRequest.Delete delete) {
-        return rules == ResourceStrategy.PASSIVE
+        return strategy == ResourceStrategy.PASSIVE
                 && (delete.propagation() == null || delete.propagation().equals("Background"))
                 && !current.header().terminating()
                 && !current.mentions("\"finalizers\"");
@@ -101,14 +101,14 @@ final class DeletionHandling {
         ObjectNode metadata = Json.child(next, "metadata");
         if (!metadata.has("deletionTimestamp")) {
             // As in Kubernetes, an object that waits for the deletion of its content only gets the time.
-            if (!rules.holdsDeletion(next)) {
+            if (!strategy.holdsDeletion(next)) {
                 metadata.put("deletionGracePeriodSeconds", graceSeconds);
-                if (rules.countsGenerations()) {
+                if (strategy.countsGenerations()) {
                     ObjectMetaFields.bumpGeneration(next);
                 }
             }
             metadata.put("deletionTimestamp", Timestamps.format(now.plusSeconds(graceSeconds)));
-            rules.prepareTermination(next);
+            strategy.prepareTermination(next);
             return;
         }
         long present = metadata.path("deletionGracePeriodSeconds").asLong(0);
@@ -159,11 +159,11 @@ final class DeletionHandling {
     }
 
     /** Whether a terminating object can be removed. */
-    static boolean isOver(ObjectNode object, ResourceStrategy rules) {
+    static boolean isOver(ObjectNode object, ResourceStrategy strategy) {
         JsonNode metadata = object.path("metadata");
         return metadata.has("deletionTimestamp")
                 && metadata.path("deletionGracePeriodSeconds").asLong(0) == 0
                 && metadata.path("finalizers").isEmpty()
-                && !rules.holdsDeletion(object);
+                && !strategy.holdsDeletion(object);
     }
 }

@@ -1,8 +1,6 @@
 package dev.troupe.resource.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.protocol.object.Admission;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -12,14 +10,18 @@ import dev.troupe.protocol.object.WriteRequest;
  * adds has none: the next apply of the same manager does not remove it.
  */
 final class Drafts {
-    private static final String OWNERS = "managedFields";
-
     private Drafts() {}
 
-    /** Whether the result of the request itself is not what will be stored. */
-    static boolean isDraft(WriteOptions options) {
+    /** Whether the request only computes a draft for admission, which may still correct it. */
+    static boolean awaitsAdmission(WriteOptions options) {
         Admission admission = options.admission();
-        return admission != null && (admission.isPending() || admission.object() != null);
+        return admission != null && admission.isPending() && admission.object() == null;
+    }
+
+    /** Whether admission has changed the draft. */
+    static boolean isChanged(WriteOptions options) {
+        Admission admission = options.admission();
+        return admission != null && admission.object() != null;
     }
 
     /** Whether the request only asks what a new object would look like. */
@@ -39,17 +41,7 @@ final class Drafts {
             return draft;
         }
         ObjectNode object = changed.deepCopy();
-        own(object, draft.path("metadata").path(OWNERS));
+        FieldOwners.set(object, FieldOwners.of(draft));
         return object;
-    }
-
-    /** Replaces the owners of an object's fields. */
-    static void own(ObjectNode object, JsonNode owners) {
-        ObjectNode metadata = Json.child(object, "metadata");
-        if (owners.isMissingNode()) {
-            metadata.remove(OWNERS);
-        } else {
-            metadata.set(OWNERS, owners);
-        }
     }
 }

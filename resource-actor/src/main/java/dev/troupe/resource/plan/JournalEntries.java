@@ -40,12 +40,12 @@ final class JournalEntries {
             StoredObject current,
             Before before,
             ObjectNode next,
-            ResourceStrategy rules,
+            ResourceStrategy strategy,
             List<DomainEvent> facts,
             WriteOptions options,
             String verb,
             Instant now) {
-        if (DeletionHandling.isOver(next, rules)) {
+        if (DeletionHandling.isOver(next, strategy)) {
             return deleted(current, StoredObject.of(current.key(), next), options, now);
         }
         Json.child(before.normal(), "metadata").remove("resourceVersion");

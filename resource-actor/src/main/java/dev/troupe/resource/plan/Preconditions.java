@@ -9,7 +9,7 @@ import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Optimistic concurrency: the resourceVersion and uid in a request must match the object. */
+/** What a write must meet: its resourceVersion and uid match the object, and its result is valid. */
 final class Preconditions {
     private Preconditions() {}
 
@@ -94,6 +94,17 @@ final class Preconditions {
                     "the ResourceVersion in the precondition (" + resourceVersion
                             + ") does not match the ResourceVersion in record (" + revision
                             + "). The object might have been modified");
+        }
+    }
+
+    /**
+     * Checks the outcome of a validation.
+     *
+     * @throws ApiException 422 if there are errors
+     */
+    static void requireValid(KindDefinition kind, ResourceKey key, List<FieldError> errors) {
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid(kind.group(), kind.kind(), key.name(), errors);
         }
     }
 

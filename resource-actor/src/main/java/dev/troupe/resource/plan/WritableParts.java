@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Takes from the body of a write the parts that its subresource may change, and the rest from the present object. */
-record WritableParts(KindDefinition kind, ResourceStrategy rules) {
+record WritableParts(KindDefinition kind, ResourceStrategy strategy) {
     private static final String STATUS = "status";
 
     /**
@@ -29,7 +29,7 @@ record WritableParts(KindDefinition kind, ResourceStrategy rules) {
         if (writesMetadata(subresource, body)) {
             ObjectMetaFields.take(before, next, body);
         }
-        rules.applySubresource(key, subresource, next, body, now);
+        strategy.applySubresource(key, subresource, next, body, now);
         return next;
     }
 
@@ -46,7 +46,7 @@ record WritableParts(KindDefinition kind, ResourceStrategy rules) {
             replace(Json.child(next, "metadata"), field, before.path("metadata").get(field));
         }
         replace(next, STATUS, body.get(STATUS));
-        rules.prepareStatusUpdate(before, next);
+        strategy.prepareStatusUpdate(before, next);
         return next;
     }
 
@@ -55,7 +55,7 @@ record WritableParts(KindDefinition kind, ResourceStrategy rules) {
         if (kind.subresource(STATUS) != null) {
             replace(body, STATUS, before.get(STATUS));
         }
-        rules.prepareUpdate(before, body);
+        strategy.prepareUpdate(before, body);
         return body;
     }
 
