@@ -9,6 +9,12 @@ schema: io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.APIService
 updatesNeedVersion: true
 subresources:
 - {name: status, group: apiregistration.k8s.io, version: v1, kind: APIService, verbs: [get, patch, update]}
+fields:
+  keptByStatus: [labels, annotations, finalizers, ownerReferences]
+code:
+  defaults: dev.troupe.api.defaults.ServiceDefaults#apiService
+  validation: dev.troupe.api.validation.server.ApiServiceValidation
+  printer: dev.troupe.apiserver.table.ApiServicePrinter#apiService
 types:
 - name: io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.APIService
   description: The server of one group version. Its name is the version, a dot and the group.

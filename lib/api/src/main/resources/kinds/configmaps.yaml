@@ -6,3 +6,7 @@ singular: configmap
 shortNames: [cm]
 namespaced: true
 schema: io.k8s.api.core.v1.ConfigMap
+creationRank: 150
+code:
+  validation: dev.troupe.api.validation.core.ConfigMapValidation
+  printer: dev.troupe.apiserver.table.SettingPrinters#configMap

@@ -6,3 +6,12 @@ singular: csidriver
 namespaced: false
 schema: io.k8s.api.storage.v1.CSIDriver
 updatesNeedVersion: true
+fields:
+  gated:
+  - spec.preventPodSchedulingIfMissing # VolumeLimitScaling
+code:
+  defaults: dev.troupe.api.defaults.StorageDefaults#driver
+  validation: dev.troupe.api.validation.storage.CsiDriverValidation
+  warnings: dev.troupe.api.validation.core.CsiDriverWarnings
+  printer: dev.troupe.apiserver.table.StoragePrinters#csiDriver
+  strategy: dev.troupe.storage.binder.DriverStrategy

@@ -6,3 +6,7 @@ singular: csistoragecapacity
 namespaced: true
 schema: io.k8s.api.storage.v1.CSIStorageCapacity
 updatesNeedVersion: true
+code:
+  validation: dev.troupe.api.validation.storage.CsiStorageCapacityValidation
+  warnings: dev.troupe.api.validation.pod.SchedulingWarnings#STORAGE_CAPACITY
+  printer: dev.troupe.apiserver.table.StoragePrinters#csiStorageCapacity

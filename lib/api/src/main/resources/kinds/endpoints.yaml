@@ -6,3 +6,8 @@ singular: endpoints
 shortNames: [ep]
 namespaced: true
 schema: io.k8s.api.core.v1.Endpoints
+code:
+  defaults: dev.troupe.api.defaults.ServiceDefaults#endpoints
+  validation: dev.troupe.api.validation.networking.EndpointsValidation
+  warnings: dev.troupe.api.validation.networking.EndpointsWarnings
+  printer: dev.troupe.apiserver.table.EndpointsPrinter

@@ -6,3 +6,6 @@ singular: ipaddress
 shortNames: [ip]
 namespaced: false
 schema: io.k8s.api.networking.v1.IPAddress
+code:
+  validation: dev.troupe.api.validation.networking.IpAddressValidation
+  printer: dev.troupe.apiserver.table.IpAddressPrinter

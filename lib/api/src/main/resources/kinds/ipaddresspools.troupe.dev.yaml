@@ -9,6 +9,10 @@ schema: dev.troupe.v1.IPAddressPool
 columns:
 - {name: Auto-Assign, path: /spec/autoAssign, type: boolean, description: Whether Services that do not name the pool get addresses from it.}
 - {name: Addresses, path: /spec/addresses, type: string, description: The address ranges of the pool.}
+creationRank: 60
+code:
+  defaults: dev.troupe.api.defaults.ServiceDefaults#pool
+  validation: dev.troupe.api.validation.networking.AddressPoolValidation
 types:
 - name: dev.troupe.v1.IPAddressPool
   description: Addresses in the nodes' network for Services of type LoadBalancer. One node announces each address.

@@ -8,3 +8,9 @@ schema: io.k8s.api.coordination.v1.Lease
 updatesNeedVersion: true
 columns:
 - {name: Holder, path: "/spec/holderIdentity", type: string, description: "The identity of the current holder."}
+fields:
+  gated:
+  - spec.strategy # CoordinatedLeaderElection
+  - spec.preferredHolder # CoordinatedLeaderElection
+code:
+  validation: dev.troupe.api.validation.core.LeaseValidation

@@ -7,3 +7,8 @@ categories: [api-extensions]
 namespaced: false
 schema: io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicy
 updatesNeedVersion: true
+code:
+  defaults: dev.troupe.api.defaults.AdmissionDefaults#policy
+  validation: dev.troupe.api.validation.server.AdmissionPolicyValidation#MUTATING
+  printer: dev.troupe.apiserver.table.AdmissionPrinters#mutatingPolicy
+  strategy: dev.troupe.admission.policy.AdmissionStrategy#POLICY

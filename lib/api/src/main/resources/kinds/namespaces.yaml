@@ -12,3 +12,9 @@ subresources:
 - {name: finalize, group: "", version: v1, kind: Namespace, verbs: [update]}
 columns:
 - {name: Status, path: "/status/phase", type: string, description: "The status of the namespace."}
+creationRank: 10
+code:
+  defaults: dev.troupe.api.defaults.NamespaceDefaults#apply
+  validation: dev.troupe.api.validation.core.NamespaceValidation
+  strategy: dev.troupe.resource.namespace.NamespaceStrategy
+  controller: dev.troupe.resource.namespace.NamespaceController

@@ -19,3 +19,16 @@ subresources:
 - {name: ephemeralcontainers, group: "", version: v1, kind: Pod, verbs: [get, patch, update]}
 - {name: resize, group: "", version: v1, kind: Pod, verbs: [get, patch, update]}
 - {name: proxy, group: "", version: v1, kind: PodProxyOptions, verbs: [create, delete, get, patch, update]}
+fields:
+  podTemplate: []
+  gated:
+  - status.nodeAllocatableResourceClaimStatuses # DRANodeAllocatableResources
+  - status.containerStatuses[].volumeMounts[].volumeStatus # ImageVolumeWithDigest
+  - status.initContainerStatuses[].volumeMounts[].volumeStatus # ImageVolumeWithDigest
+  - status.ephemeralContainerStatuses[].volumeMounts[].volumeStatus # ImageVolumeWithDigest
+code:
+  defaults: dev.troupe.api.defaults.PodDefaults#apply
+  validation: dev.troupe.api.validation.pod.PodValidation
+  warnings: dev.troupe.api.validation.pod.PodObjectWarnings
+  printer: dev.troupe.apiserver.table.PodPrinter
+  strategy: dev.troupe.workload.strategy.PodStrategy

@@ -8,3 +8,9 @@ schema: io.k8s.api.resource.v1.ResourceClaim
 onlyStored: true
 subresources:
 - {name: status, group: resource.k8s.io, version: v1, kind: ResourceClaim, verbs: [get, patch, update]}
+fields:
+  keptByStatus: [labels, annotations, finalizers, ownerReferences]
+code:
+  defaults: dev.troupe.api.defaults.DeviceDefaults#claim
+  validation: dev.troupe.api.validation.device.ResourceClaimValidation
+  printer: dev.troupe.apiserver.table.ResourceClaimPrinter

@@ -9,3 +9,6 @@ schema: io.k8s.api.storage.v1.VolumeAttributesClass
 onlyStored: true
 columns:
 - {name: DriverName, path: /driverName, type: string, description: The CSI driver that the class is for.}
+code:
+  validation: dev.troupe.api.validation.storage.VolumeAttributesClassValidation
+  strategy: dev.troupe.storage.binder.ProtectedStrategy#attributesClasses

@@ -6,6 +6,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.NormalForm;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.Admission;
@@ -75,7 +76,8 @@ final class AppliedObjects {
         if (!(PatchBody.of(patch) instanceof ObjectNode object)) {
             throw ApiException.badRequest("error decoding patch: an applied configuration is an object");
         }
-        NormalForm.apply(object, kinds.get(patch.key().resource()).format().schema());
+        NormalForm.apply(
+                object, ObjectFormats.of(kinds.get(patch.key().resource())).schema());
         return with(patch, object);
     }
 

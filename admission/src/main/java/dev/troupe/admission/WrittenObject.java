@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.patch.Patches;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.Schema;
@@ -60,7 +61,8 @@ final class WrittenObject {
 
     private ObjectNode json(ObjectNode current, WriteRequest.Patch patch) {
         KindDefinition kind = kinds.find(patch.key().resource());
-        EmptyParts parts = kind == null ? EmptyParts.NONE : kind.format().emptyParts();
+        EmptyParts parts =
+                kind == null ? EmptyParts.NONE : ObjectFormats.of(kind).emptyParts();
         ObjectNode patched = Patches.json(parts.add(current.deepCopy()), patch.body());
         parts.removeAdded(current, patched);
         return patched;

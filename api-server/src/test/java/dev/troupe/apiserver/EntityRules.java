@@ -25,7 +25,7 @@ public record EntityRules(InstantSource clock, Kinds kinds) implements InMemoryC
         KindDefinition kind = kinds.get(request.key().resource());
         ObjectEngine engine = new ObjectEngine(
                 kind,
-                kind.custom() == null ? ResourceStrategy.PASSIVE : new CustomStrategy(kind),
+                kind.isCustom() ? new CustomStrategy(kind) : ResourceStrategy.PASSIVE,
                 () -> UUID.randomUUID().toString());
         return switch (engine.decide(before, request, clock.instant())) {
             case Decision.Persist(var entry, var answer) -> answer;

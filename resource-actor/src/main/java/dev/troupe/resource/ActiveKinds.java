@@ -49,9 +49,9 @@ final class ActiveKinds {
     }
 
     private ActiveKind create(String resource, KindDefinition definition) {
-        ResourceStrategy strategy = definition.custom() == null
-                ? rules.getOrDefault(resource, ResourceStrategy.PASSIVE)
-                : new CustomStrategy(definition);
+        ResourceStrategy strategy = definition.isCustom()
+                ? new CustomStrategy(definition)
+                : rules.getOrDefault(resource, ResourceStrategy.PASSIVE);
         ObjectEngine engine =
                 new ObjectEngine(definition, strategy, () -> UUID.randomUUID().toString());
         return new ActiveKind(definition, engine, controllers.get(resource), controllerContext);

@@ -83,7 +83,7 @@ record ObjectLayer(
         ObjectSharding entities = ObjectSharding.start(
                 system,
                 kinds,
-                KindRegistry.rules(() -> ranges.desk(context::join), access.roles()),
+                KindRegistry.strategies(() -> ranges.allocator(context::join), access.roles()),
                 KindRegistry.controllers(
                         kinds,
                         nodes -> metrics.thenCompose(answering -> answering.of(nodes)),

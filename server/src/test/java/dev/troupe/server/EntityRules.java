@@ -25,7 +25,7 @@ final class EntityRules implements InMemoryCluster.Rules {
     EntityRules(InstantSource clock) {
         this.clock = clock;
         RbacIndex roles = new RbacIndex(new InMemoryCluster(clock));
-        Map<String, ResourceStrategy> rules = KindRegistry.rules(
+        Map<String, ResourceStrategy> rules = KindRegistry.strategies(
                 () -> {
                     throw new AssertionError("the in-memory cluster allocates no values");
                 },

@@ -9,6 +9,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.format.BuiltInFormat;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.Schemas;
 
 /** Checks objects that webhooks and policies have changed, as those in requests are checked when they arrive. */
@@ -37,7 +38,7 @@ final class ObjectTypes {
             }
         }
         if (kind != null && kind.custom() != null && type.kind().name().equals(kind.kind())) {
-            return checked(kind.custom().format(type.version()), changed);
+            return checked(ObjectFormats.of(kind.custom(), type.version()), changed);
         }
         if (kind == null || type.schema().isEmpty() || Schemas.builtIn().find(type.schema()) == null) {
             return changed;

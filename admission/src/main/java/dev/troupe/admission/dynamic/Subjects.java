@@ -8,6 +8,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.conversion.Scales;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -199,7 +200,7 @@ final class Subjects {
     private ObjectNode withDefaults(ResourceKey key, ObjectNode object) {
         KindDefinition kind = kinds.find(key.resource());
         if (kind != null) {
-            kind.format().complete(object);
+            ObjectFormats.of(kind).complete(object);
         }
         return object;
     }

@@ -4,6 +4,7 @@ import dev.troupe.admission.dynamic.ExpressionInputs;
 import dev.troupe.admission.dynamic.ResourceType;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
 import dev.troupe.conversion.Conversions;
@@ -21,7 +22,7 @@ record PolicyContext(ExpressionInputs inputs, Parameters parameters, Kinds kinds
     Schema schema(ResourceType type) {
         KindDefinition kind = kinds.find(type.key());
         return kind != null && kind.custom() != null && type.kind().name().equals(kind.kind())
-                ? kind.custom().format(type.version()).schema()
+                ? ObjectFormats.of(kind.custom(), type.version()).schema()
                 : Schemas.builtIn().find(type.schema());
     }
 }

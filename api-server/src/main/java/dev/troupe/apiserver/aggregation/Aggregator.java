@@ -198,7 +198,7 @@ public final class Aggregator {
      */
     private boolean isOwn(RemoteApi api) {
         return resources.all().stream()
-                .anyMatch(each -> each.kind().custom() == null
+                .anyMatch(each -> !each.kind().isCustom()
                         && each.group().equals(api.group())
                         && each.version().equals(api.version()));
     }

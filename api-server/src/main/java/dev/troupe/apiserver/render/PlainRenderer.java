@@ -34,7 +34,7 @@ final class PlainRenderer implements ResponseSerializer {
         Page served = served(page);
         String kind = resource.kind().kind() + "List";
         // As in Kubernetes, only custom objects name their type in a list.
-        boolean withType = resource.kind().custom() != null;
+        boolean withType = resource.kind().isCustom();
         ObjectNode head = Lists.head(resource.apiVersion(), kind, served);
         if (withType) {
             // And only their lists have the token when it is empty.

@@ -110,7 +110,7 @@ final class TableRenderer implements ResponseSerializer {
 
     private ObjectNode row(StoredObject object) {
         ObjectNode tree = object.tree();
-        if (resource.kind().custom() != null && resource.conversion().changes(object)) {
+        if (resource.kind().isCustom() && resource.conversion().changes(object)) {
             tree = resource.conversion().toServed(tree);
         }
         ObjectNode row = Json.object();

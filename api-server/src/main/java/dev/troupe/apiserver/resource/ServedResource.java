@@ -5,6 +5,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.format.BuiltInFormat;
 import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.conversion.Conversion;
 import java.util.List;
@@ -34,7 +35,7 @@ public record ServedResource(
     /** How its objects are read and checked in this version. */
     public ObjectFormat format() {
         CustomVersions custom = kind.custom();
-        return custom == null ? new BuiltInFormat(kind, schema) : custom.format(version);
+        return custom == null ? new BuiltInFormat(kind, schema) : ObjectFormats.of(custom, version);
     }
 
     /** What clients see of its objects even if these are stored without. */

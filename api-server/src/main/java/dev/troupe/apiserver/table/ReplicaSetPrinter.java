@@ -3,12 +3,16 @@ package dev.troupe.apiserver.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.select.SelectorText;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
 /** ReplicaSets and ReplicationControllers: DESIRED, CURRENT, READY. */
 final class ReplicaSetPrinter implements TablePrinter {
+    static final ReplicaSetPrinter REPLICA_SET = new ReplicaSetPrinter(SelectorText::of);
+    static final ReplicaSetPrinter REPLICATION_CONTROLLER = new ReplicaSetPrinter(SelectorText::ofLabels);
+
     private static final List<TableColumn> COLUMNS = List.of(
             TableColumn.objectName(),
             TableColumn.number("Desired", "The desired number of pods."),
@@ -22,7 +26,7 @@ final class ReplicaSetPrinter implements TablePrinter {
     private final Function<JsonNode, String> selector;
 
     /** @param selector prints {@code spec.selector} */
-    ReplicaSetPrinter(Function<JsonNode, String> selector) {
+    private ReplicaSetPrinter(Function<JsonNode, String> selector) {
         this.selector = selector;
     }
 

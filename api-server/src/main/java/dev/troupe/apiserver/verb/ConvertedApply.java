@@ -6,6 +6,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.apply.ConfigMerge;
 import dev.troupe.api.apply.ConvertedConfig;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.protocol.object.StoredObject;
@@ -81,7 +82,7 @@ record ConvertedApply(
         ObjectNode withoutZeros = ConvertedConfig.withoutZeros(with, config, schema);
         List<ObjectNode> objects = withoutZeros == with ? List.of(with, without) : List.of(with, without, withoutZeros);
         List<ObjectNode> converted = resource.conversion().toStored(objects);
-        Schema storedSchema = resource.kind().format().schema();
+        Schema storedSchema = ObjectFormats.of(resource.kind()).schema();
         ObjectNode stored = Json.object();
         for (ObjectNode other : converted.subList(1, converted.size())) {
             ObjectNode found = ConvertedConfig.difference(converted.getFirst(), other, config, storedSchema);

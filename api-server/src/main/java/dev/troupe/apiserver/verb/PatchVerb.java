@@ -47,7 +47,7 @@ public final class PatchVerb implements AnsweringVerb {
                 .renderers()
                 .choose(resource, request.headers().accept(), request.query(), request.caller());
         PatchType type = type(request.headers().contentType());
-        if (type == PatchType.STRATEGIC && resource.kind().custom() != null) {
+        if (type == PatchType.STRATEGIC && resource.kind().isCustom()) {
             throw unknownFormat(ACCEPTED_BY_CUSTOM);
         }
         WriteOptions options = request.writeOptions(
@@ -127,7 +127,7 @@ public final class PatchVerb implements AnsweringVerb {
         }
         Bodies.checkName(object, request.info());
         Bodies.placeInNamespace(object, request.info(), resource.kind().namespaced());
-        if (resource.kind().custom() == null && resource.conversion().changes()) {
+        if (!resource.kind().isCustom() && resource.conversion().changes()) {
             dropNulls(object); // the conversions of built-in kinds expect none
         }
         // A webhook needs more than the configuration.

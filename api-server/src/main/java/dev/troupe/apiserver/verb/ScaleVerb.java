@@ -8,6 +8,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Warnings;
 import dev.troupe.api.codec.ObjectDecoder;
+import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.patch.Patches;
 import dev.troupe.api.patch.StrictPatch;
 import dev.troupe.api.schema.Schema;
@@ -131,9 +132,8 @@ public final class ScaleVerb implements AnsweringVerb {
     /** The kind whose scale has the fields of the stored objects. */
     private static KindDefinition stored(ServedResource resource) {
         KindDefinition kind = resource.kind();
-        return kind.custom() != null && resource.conversion().isSlow()
-                ? kind.custom().in(kind.version())
-                : kind;
+        CustomVersions custom = kind.custom();
+        return custom != null && resource.conversion().isSlow() ? custom.in(kind.version()) : kind;
     }
 
     private static ObjectNode patched(ObjectNode before, long revision, WriteRequest.PatchType type, byte[] patch) {

@@ -59,7 +59,7 @@ public final class VerbTable {
         // As in Kubernetes, only custom objects can be created at their own path. Pekko's lease does that.
         boolean namedCreate = info.verb().equals("create")
                 && !info.name().isEmpty()
-                && resource.kind().custom() == null;
+                && !resource.kind().isCustom();
         boolean nameless = info.name().isEmpty()
                 && (info.verb().equals("update") || info.verb().equals("patch"));
         if (misplaced || namedCreate || nameless || !resource.verbs().contains(info.verb())) {

@@ -1,37 +1,25 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Kinds;
 import java.util.Comparator;
-import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * The order in which objects are created, whatever their order in the file: what others need comes first. Objects of
- * kinds that are not listed come last, such as Ingresses, and so do those of kinds that the file itself defines.
+ * The order in which objects are created, whatever their order in the file: what others need comes first, by the
+ * {@code creationRank} of its kind, then workloads. Kinds without a rank come last, such as Ingresses, and so do those that
+ * the file itself defines.
  */
 final class CreationOrder implements Comparator<Manifest> {
     static final Comparator<Manifest> INSTANCE = new CreationOrder();
 
-    private static final List<String> FIRST = List.of(
-            "Namespace",
-            "CustomResourceDefinition",
-            "PriorityClass",
-            "RuntimeClass",
-            "IngressClass",
-            "IPAddressPool",
-            "StorageClass",
-            "LimitRange",
-            "ResourceQuota",
-            "ServiceAccount",
-            "ClusterRole",
-            "Role",
-            "ClusterRoleBinding",
-            "RoleBinding",
-            "ConfigMap",
-            "Secret",
-            "PersistentVolume",
-            "PersistentVolumeClaim",
-            "Service",
-            "NetworkPolicy",
-            "PodDisruptionBudget");
+    private static final int WORKLOADS = Integer.MAX_VALUE - 1;
+    private static final int OTHERS = Integer.MAX_VALUE;
+
+    private static final Map<String, Integer> RANKS = Kinds.builtIn().all().stream()
+            .filter(kind -> kind.creationRank() > 0)
+            .collect(Collectors.toMap(KindDefinition::kind, KindDefinition::creationRank));
 
     private CreationOrder() {}
 
@@ -41,10 +29,6 @@ final class CreationOrder implements Comparator<Manifest> {
     }
 
     private static int rank(Manifest manifest) {
-        if (manifest.isWorkload()) {
-            return FIRST.size();
-        }
-        int place = FIRST.indexOf(manifest.kind());
-        return place < 0 ? FIRST.size() + 1 : place;
+        return manifest.isWorkload() ? WORKLOADS : RANKS.getOrDefault(manifest.kind(), OTHERS);
     }
 }

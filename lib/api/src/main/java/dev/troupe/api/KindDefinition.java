@@ -4,15 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.format.BuiltInFormat;
 import dev.troupe.api.format.CustomVersions;
-import dev.troupe.api.format.ObjectFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definition of a kind for the API, from one file under {@code kinds/} on the classpath. A new passive kind needs
- * only such a file.
+ * All that Troupe knows about a kind. A built-in kind is described by one file under {@code kinds/} on the classpath, a
+ * custom kind by its CustomResourceDefinition. This is plain data: it names the kind's classes, and depends on none.
  *
  * @param group the API group, empty for the core group
  * @param version the stored and preferred version
@@ -30,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param onlyStored whether no controller acts on the objects; clients that create one receive a warning
  * @param updatesNeedVersion whether an update must contain the resourceVersion of the object that it replaces
  * @param scale where the subresource {@code scale} finds its values
+ * @param creationRank lower ones are created earlier from a file with several objects, and all before workloads; 0 if
+ *     no other object needs those of this kind
+ * @param fields fields with special treatment
+ * @param code the kind's own classes
  * @param custom the versions of a custom kind; null for built-in kinds
  */
 @JsonIgnoreProperties("types")
@@ -50,10 +52,15 @@ public record KindDefinition(
         boolean onlyStored,
         boolean updatesNeedVersion,
         ScalePaths scale,
+        int creationRank,
+        SpecialFields fields,
+        Code code,
         @JsonIgnore @Nullable CustomVersions custom) {
 
     public KindDefinition {
         scale = scale == null ? ScalePaths.USUAL : scale;
+        fields = fields == null ? SpecialFields.NONE : fields;
+        code = code == null ? Code.NONE : code;
         shortNames = orEmpty(shortNames);
         categories = orEmpty(categories);
         subresources = orEmpty(subresources);
@@ -94,7 +101,49 @@ public record KindDefinition(
                 false,
                 false,
                 ScalePaths.USUAL,
+                0,
+                SpecialFields.NONE,
+                Code.NONE,
                 null);
+    }
+
+    /**
+     * The names of a kind's classes, as {@link KindParts} reads them; null where the general behaviour is sufficient. The
+     * module that uses a part makes it, so a description may name classes that this module cannot see.
+     *
+     * @param defaults a static method that adds defaults to an {@code ObjectNode}
+     * @param validation a {@code KindValidation}
+     * @param warnings a {@code KindWarnings}
+     * @param printer a {@code TablePrinter}, instead of {@code columns}
+     * @param strategy a {@code ResourceStrategy}
+     * @param controller a {@code Controller}, which runs beside the entity of each object
+     */
+    public record Code(
+            @Nullable String defaults,
+            @Nullable String validation,
+            @Nullable String warnings,
+            @Nullable String printer,
+            @Nullable String strategy,
+            @Nullable String controller) {
+        public static final Code NONE = new Code(null, null, null, null, null, null);
+    }
+
+    /**
+     * Fields with special treatment.
+     *
+     * @param podTemplate the names of the fields that lead to a pod's {@code metadata} and {@code spec}, to which the rules
+     *     for all pods apply; empty for the Pod itself, null if the kind contains no pod
+     * @param gated the paths of fields whose features are off, in addition to those in a pod's spec
+     * @param keptByStatus the fields of {@code metadata} that a write of the status cannot change; by default only the owners
+     */
+    public record SpecialFields(@Nullable List<String> podTemplate, List<String> gated, List<String> keptByStatus) {
+        public static final SpecialFields NONE = new SpecialFields(null, List.of(), List.of());
+
+        public SpecialFields {
+            podTemplate = podTemplate == null ? null : List.copyOf(podTemplate);
+            gated = orEmpty(gated);
+            keptByStatus = orEmpty(keptByStatus).isEmpty() ? List.of("ownerReferences") : List.copyOf(keptByStatus);
+        }
     }
 
     /**
@@ -153,9 +202,9 @@ public record KindDefinition(
         return group.isEmpty() ? version : group + '/' + version;
     }
 
-    /** How objects are read, completed and validated in the stored version. */
-    public ObjectFormat format() {
-        return custom == null ? new BuiltInFormat(this, schema) : custom.format(version);
+    /** Whether a CustomResourceDefinition describes the kind. */
+    public boolean isCustom() {
+        return custom != null;
     }
 
     /** The subresource of that name, null if the kind has none. */

@@ -1,6 +1,9 @@
 package dev.troupe.api;
 
-/** The names of resources, as in {@link ResourceKey#resource}: the plural, and the group if there is one. */
+/**
+ * Constants for the resources that code refers to, as in {@link ResourceKey#resource}: the plural, and the group if there
+ * is one. A kind needs none to be served.
+ */
 public final class Resources {
     public static final String API_SERVICES = "apiservices.apiregistration.k8s.io";
     public static final String CUSTOM_RESOURCE_DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";

@@ -14,19 +14,6 @@ public final class StatusMetadata {
 
     /** The names of the fields in {@code metadata} that keep their values, besides those that only the cluster sets. */
     public static List<String> protectedFields(KindDefinition kind) {
-        if (kind.custom() != null) {
-            return ALL;
-        }
-        return switch (kind.resource()) {
-            case Resources.DEPLOYMENTS -> List.of("labels", "ownerReferences");
-            case Resources.API_SERVICES,
-                    Resources.FLOW_SCHEMAS,
-                    Resources.PRIORITY_LEVEL_CONFIGURATIONS,
-                    Resources.SERVICE_CIDRS,
-                    Resources.VALIDATING_POLICIES,
-                    Resources.VOLUME_ATTACHMENTS,
-                    "resourceclaims.resource.k8s.io" -> ALL;
-            default -> List.of("ownerReferences");
-        };
+        return kind.isCustom() ? ALL : kind.fields().keptByStatus();
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.protocol.object.StoredObject;
 
 /**
@@ -36,7 +37,7 @@ public class CustomConversion implements Conversion {
 
     @Override
     public ObjectNode toServed(ObjectNode stored) {
-        ObjectFormat format = custom.format(version);
+        ObjectFormat format = ObjectFormats.of(custom, version);
         ObjectNode served = format.renewed(stored);
         format.complete(served);
         return served;

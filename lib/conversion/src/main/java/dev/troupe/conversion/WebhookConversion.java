@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ final class WebhookConversion extends CustomConversion {
                     apiVersion,
                     others.subList(start, Math.min(start + AT_ONCE, others.size()))));
         }
-        ObjectFormat format = custom.format(wanted);
+        ObjectFormat format = ObjectFormats.of(custom, wanted);
         List<ObjectNode> all = new ArrayList<>();
         int next = 0;
         for (ObjectNode object : objects) {

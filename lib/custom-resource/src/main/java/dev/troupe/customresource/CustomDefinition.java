@@ -6,8 +6,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.KindDefinition.ScalePaths;
 import dev.troupe.api.KindDefinition.Subresource;
-import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.VersionFormats;
 import dev.troupe.customresource.definition.VersionOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The kind that a CustomResourceDefinition adds to the API. Schemas are read at their first use, because many are large. */
-public final class CustomDefinition implements CustomVersions {
+public final class CustomDefinition implements VersionFormats {
     private static final List<String> OBJECT_VERBS = List.of("get", "patch", "update");
 
     private final JsonNode definition;
@@ -162,6 +162,9 @@ public final class CustomDefinition implements CustomVersions {
                 false,
                 true,
                 scale(version.path("subresources").path("scale")),
+                0,
+                KindDefinition.SpecialFields.NONE,
+                KindDefinition.Code.NONE,
                 this);
     }
 

@@ -10,6 +10,7 @@ import dev.troupe.api.Warnings;
 import dev.troupe.api.apply.ConfigCheck;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.codec.ObjectDecoder.Decoded;
+import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.TypeSchema;
@@ -115,7 +116,8 @@ final class CustomFormat implements ObjectFormat {
     @Override
     public ObjectNode renewed(ObjectNode stored) {
         if (!Json.text(stored, "apiVersion").equals(apiVersion)) {
-            if (kind.custom() != null && kind.custom().hasWebhook()) {
+            CustomVersions custom = kind.custom();
+            if (custom != null && custom.hasWebhook()) {
                 return stored; // only the webhook knows what the fields become
             }
             stored.put("apiVersion", apiVersion);

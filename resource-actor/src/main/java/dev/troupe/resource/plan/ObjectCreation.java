@@ -86,7 +86,8 @@ final class ObjectCreation {
         warnings = Warnings.join(warnings, ObjectWarnings.create(kind, object));
         FieldOwners.set(object, sent == null ? appliedOwners : ownersOfSent(sent, attempt));
         return JournalEntries.warn(
-                JournalEntries.created(attempt.key(), object, attempt.options(), attempt.verb(), attempt.now()), warnings);
+                JournalEntries.created(attempt.key(), object, attempt.options(), attempt.verb(), attempt.now()),
+                warnings);
     }
 
     /** Completes a client's object, and returns the warnings about fields that it has lost. */

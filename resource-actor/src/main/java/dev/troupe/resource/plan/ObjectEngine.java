@@ -3,6 +3,7 @@ package dev.troupe.resource.plan;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.protocol.object.Admission;
 import dev.troupe.protocol.object.Renewal;
 import dev.troupe.protocol.object.StoredObject;
@@ -40,7 +41,7 @@ public final class ObjectEngine {
 
     /** @param uids generates the uids of new objects */
     public ObjectEngine(KindDefinition kind, ResourceStrategy strategy, Supplier<String> uids) {
-        ObjectFormat format = kind.format();
+        ObjectFormat format = ObjectFormats.of(kind);
         this.kind = kind;
         this.strategy = strategy;
         this.deletion = new DeletionHandling(kind, strategy, format);

@@ -158,7 +158,8 @@ final class ObjectUpdate {
         if (attempt.isApply()) {
             return strategy.facts(old, next);
         }
-        List<DomainEvent> events = new ArrayList<>(List.of(new DomainEvent.Updated(attempt.request().subresource())));
+        List<DomainEvent> events = new ArrayList<>(
+                List.of(new DomainEvent.Updated(attempt.request().subresource())));
         events.addAll(strategy.facts(old, next));
         return events;
     }

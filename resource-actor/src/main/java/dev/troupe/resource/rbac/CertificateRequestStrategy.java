@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +28,18 @@ import org.jspecify.annotations.Nullable;
 public final class CertificateRequestStrategy implements ResourceStrategy {
     private static final List<String> DECISIONS = List.of("Approved", "Denied");
 
-    private final RbacIndex roles;
-    private final Function<String, Optional<String>> flaw;
+    /** Reads a {@code spec.request}. */
+    public interface RequestCheck {
+        /** What is wrong with it; empty if it can be read and is signed with its own key. */
+        Optional<String> flaw(String request);
+    }
 
-    /** @param flaw what is wrong with a {@code spec.request}; empty if it can be read and is signed with its own key */
-    public CertificateRequestStrategy(RbacIndex roles, Function<String, Optional<String>> flaw) {
+    private final RbacIndex roles;
+    private final RequestCheck check;
+
+    public CertificateRequestStrategy(RbacIndex roles, RequestCheck check) {
         this.roles = roles;
-        this.flaw = flaw;
+        this.check = check;
     }
 
     @Override
@@ -44,7 +48,7 @@ public final class CertificateRequestStrategy implements ResourceStrategy {
             return List.of();
         }
         String request = Json.text(next.path("spec"), "request");
-        return flaw.apply(request).stream()
+        return check.flaw(request).stream()
                 .map(why -> FieldError.invalid("spec.request", '"' + request + '"', why))
                 .toList();
     }

@@ -10,6 +10,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.codec.ObjectDecoder;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.patch.Patches;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
@@ -122,8 +123,8 @@ class NormalFormTest {
     void anObjectThatIsSentBackWithItsEmptyPartsIsNotChanged(Sample sample) {
         Engine engine = new Engine(sample);
         StoredObject stored = engine.write(null, Way.REPLACE, sample.object(), NOW);
-        ObjectNode shown = (ObjectNode)
-                Json.read(stored.json(stored.gaps(sample.kind().format().emptyParts())));
+        ObjectNode shown = (ObjectNode) Json.read(
+                stored.json(stored.gaps(ObjectFormats.of(sample.kind()).emptyParts())));
         for (Way way : List.of(Way.REPLACE, Way.MERGE_PATCH, Way.JSON_PATCH)) {
             assertThat(engine.write(stored, way, shown, NOW.plusSeconds(5)))
                     .as("%s", way)
@@ -141,7 +142,7 @@ class NormalFormTest {
         Sample sample = new Sample(Kinds.builtIn().get("deployments.apps"), manifest);
         Engine engine = new Engine(sample);
         StoredObject stored = engine.write(null, Way.REPLACE, manifest, NOW);
-        ObjectNode shown = sample.kind().format().emptyParts().add(stored.tree());
+        ObjectNode shown = ObjectFormats.of(sample.kind()).emptyParts().add(stored.tree());
         assertThat(shown.at("/spec/template")).isNotEqualTo(stored.view().at("/spec/template"));
 
         Json.child(shown, "spec").put("replicas", 3);

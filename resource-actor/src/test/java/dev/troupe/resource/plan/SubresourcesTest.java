@@ -143,7 +143,7 @@ class SubresourcesTest {
         RbacIndex roles = new RbacIndex(new InMemoryCluster(() -> NOW));
         ObjectEngine requests = engine(
                 "certificatesigningrequests.certificates.k8s.io",
-                new CertificateRequestStrategy(roles, request -> Optional.empty()));
+                new CertificateRequestStrategy(roles, _ -> Optional.empty()));
         StoredObject present = StoredObject.of(
                         ResourceKey.clusterScoped("certificatesigningrequests.certificates.k8s.io", "web"),
                         (ObjectNode)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class CertificateRequestStrategyTest {
     private final ManualClock clock = new ManualClock();
     private final CertificateRequestStrategy strategy =
-            new CertificateRequestStrategy(new RbacIndex(new InMemoryCluster(clock)), request -> Optional.empty());
+            new CertificateRequestStrategy(new RbacIndex(new InMemoryCluster(clock)), _ -> Optional.empty());
 
     private static ObjectNode request(String... conditions) {
         ObjectNode request = Json.object();

@@ -50,7 +50,7 @@ public record ServiceNetworkConfig(ClusterIpRange clusterIps, NodePortRange node
     }
 
     /** @param context requested with the first claim */
-    public Allocator desk(Supplier<Controller.Context> context) {
+    public Allocator allocator(Supplier<Controller.Context> context) {
         return new ServiceAllocator(clusterIps, nodePorts, context.get(), new Random());
     }
 }

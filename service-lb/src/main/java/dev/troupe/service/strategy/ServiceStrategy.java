@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Services: allocated values are kept through changes, and missing ones are allocated. */
@@ -29,10 +28,10 @@ public final class ServiceStrategy implements ResourceStrategy {
     private static final String CLUSTER_IP = "/spec/clusterIP";
     private static final String HEALTH_PORT = "healthCheckNodePort";
 
-    private final Supplier<Allocator> allocator;
+    private final Allocator.Source allocator;
 
     /** @param allocator requested with the first allocation */
-    public ServiceStrategy(Supplier<Allocator> allocator) {
+    public ServiceStrategy(Allocator.Source allocator) {
         this.allocator = allocator;
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ServiceStrategyTest {
-    private final ServiceStrategy rules = new ServiceStrategy(() -> {
+    private final ServiceStrategy strategy = new ServiceStrategy(() -> {
         throw new AssertionError("nothing is claimed here");
     });
 
@@ -32,22 +32,22 @@ class ServiceStrategyTest {
     void claimsWhatIsMissing() {
         ObjectNode service =
                 service("{\"type\":\"NodePort\",\"ports\":[{\"port\":80},{\"port\":81,\"nodePort\":30081}]}");
-        rules.prepareCreate(service, Instant.EPOCH);
-        assertThat(rules.allocationRequests(null, service))
+        strategy.prepareCreate(service, Instant.EPOCH);
+        assertThat(strategy.allocationRequests(null, service))
                 .containsExactly(
                         new AllocationRequest("cluster-ips", "/spec/clusterIP", ""),
                         new AllocationRequest("node-ports", "/spec/ports/0/nodePort", ""),
                         new AllocationRequest("node-ports", "/spec/ports/1/nodePort", "30081"));
-        rules.applyAllocations(service, Map.of("/spec/clusterIP", "10.96.1.2", "/spec/ports/0/nodePort", "30099"));
+        strategy.applyAllocations(service, Map.of("/spec/clusterIP", "10.96.1.2", "/spec/ports/0/nodePort", "30099"));
         assertThat(service.at("/spec/clusterIPs")).hasToString("[\"10.96.1.2\"]");
         assertThat(service.at("/spec/ports/0/nodePort").asInt()).isEqualTo(30_099);
     }
 
     @Test
     void headlessAndExternalNamesClaimNothing() {
-        assertThat(rules.allocationRequests(null, service("{\"type\":\"ClusterIP\",\"clusterIP\":\"None\"}")))
+        assertThat(strategy.allocationRequests(null, service("{\"type\":\"ClusterIP\",\"clusterIP\":\"None\"}")))
                 .isEmpty();
-        assertThat(rules.allocationRequests(null, service("{\"type\":\"ExternalName\"}")))
+        assertThat(strategy.allocationRequests(null, service("{\"type\":\"ExternalName\"}")))
                 .isEmpty();
     }
 
@@ -57,10 +57,10 @@ class ServiceStrategyTest {
                 + "\"ports\":[{\"name\":\"http\",\"port\":80,\"protocol\":\"TCP\",\"nodePort\":30099}]}");
         ObjectNode next = service(
                 "{\"type\":\"NodePort\",\"ports\":[{\"name\":\"new\",\"port\":80},{\"name\":\"http\",\"port\":8080}]}");
-        rules.prepareUpdate(before, next);
+        strategy.prepareUpdate(before, next);
         assertThat(next.at("/spec/clusterIP").asText()).isEqualTo("10.96.1.2");
         assertThat(next.at("/spec/ports/1/nodePort").asInt()).isEqualTo(30_099);
-        assertThat(rules.allocationRequests(before, next))
+        assertThat(strategy.allocationRequests(before, next))
                 .containsExactly(new AllocationRequest("node-ports", "/spec/ports/0/nodePort", ""));
     }
 
@@ -71,12 +71,12 @@ class ServiceStrategyTest {
                         + "\"externalTrafficPolicy\":\"Cluster\",\"ports\":[{\"port\":80,\"protocol\":\"TCP\",\"nodePort\":30099}]}");
         ObjectNode plain = before.deepCopy();
         ((ObjectNode) plain.get("spec")).put("type", "ClusterIP");
-        rules.prepareUpdate(before, plain);
+        strategy.prepareUpdate(before, plain);
         assertThat(plain.at("/spec/ports/0").has("nodePort")).isFalse();
         assertThat(plain.at("/spec").has("externalTrafficPolicy")).isFalse();
         ObjectNode named = before.deepCopy();
         ((ObjectNode) named.get("spec")).put("type", "ExternalName");
-        rules.prepareUpdate(before, named);
+        strategy.prepareUpdate(before, named);
         assertThat(named.at("/spec").has("clusterIP")).isFalse();
     }
 
@@ -88,19 +88,19 @@ class ServiceStrategyTest {
         ObjectNode next = before.deepCopy();
         ((ObjectNode) next.get("spec")).put("allocateLoadBalancerNodePorts", false);
         ObjectNode expected = next.deepCopy();
-        rules.prepareUpdate(before, next);
+        strategy.prepareUpdate(before, next);
         assertThat(withoutAddress(next)).isEqualTo(expected.path("spec"));
         ObjectNode more = next.deepCopy();
         ((ArrayNode) more.at("/spec/ports"))
                 .add(Json.read("{\"name\":\"b\",\"port\":81}"))
                 .add(Json.read("{\"name\":\"c\",\"port\":82,\"nodePort\":30082}"));
-        rules.prepareUpdate(next, more);
-        assertThat(rules.allocationRequests(next, more))
+        strategy.prepareUpdate(next, more);
+        assertThat(strategy.allocationRequests(next, more))
                 .contains(new AllocationRequest("node-ports", "/spec/ports/2/nodePort", "30082"))
                 .noneMatch(claim -> claim.path().startsWith("/spec/ports/1"));
         ObjectNode plain = next.deepCopy();
         ((ObjectNode) plain.get("spec")).put("type", "ClusterIP");
-        rules.prepareUpdate(next, plain);
+        strategy.prepareUpdate(next, plain);
         assertThat(withoutAddress(plain)).hasToString("{\"type\":\"ClusterIP\",\"ports\":[{\"port\":80}]}");
     }
 
@@ -109,22 +109,23 @@ class ServiceStrategyTest {
         String ports = "{\"type\":\"NodePort\",\"ports\":[{\"name\":\"udp\",\"port\":53,\"protocol\":\"UDP\"},"
                 + "{\"name\":\"tcp\",\"port\":53,\"protocol\":\"TCP\"},{\"name\":\"web\",\"port\":80}]}";
         ObjectNode created = service(ports);
-        rules.prepareCreate(created, Instant.EPOCH);
-        assertThat(rules.allocationRequests(null, created))
+        strategy.prepareCreate(created, Instant.EPOCH);
+        assertThat(strategy.allocationRequests(null, created))
                 .filteredOn(claim -> claim.range().equals("node-ports"))
                 .extracting(AllocationRequest::path)
                 .containsExactly("/spec/ports/0/nodePort", "/spec/ports/2/nodePort");
-        rules.applyAllocations(created, Map.of("/spec/ports/0/nodePort", "30053", "/spec/ports/2/nodePort", "30080"));
+        strategy.applyAllocations(
+                created, Map.of("/spec/ports/0/nodePort", "30053", "/spec/ports/2/nodePort", "30080"));
         assertThat(created.at("/spec/ports").findValuesAsText("nodePort")).containsExactly("30053", "30053", "30080");
 
-        assertThat(rules.allocationRequests(null, created))
+        assertThat(strategy.allocationRequests(null, created))
                 .as("nothing is left to claim")
                 .filteredOn(claim -> claim.range().equals("node-ports"))
                 .extracting(AllocationRequest::path)
                 .containsExactly("/spec/ports/0/nodePort", "/spec/ports/2/nodePort");
 
         ObjectNode replaced = service(ports);
-        rules.prepareUpdate(created, replaced);
+        strategy.prepareUpdate(created, replaced);
         assertThat(replaced.at("/spec/ports").findValuesAsText("nodePort")).containsExactly("30053", "30053", "30080");
     }
 
@@ -135,7 +136,7 @@ class ServiceStrategyTest {
                         + "\"ipFamilies\":[\"IPv4\"],\"ipFamilyPolicy\":\"SingleStack\"}");
         ObjectNode named = service("{\"type\":\"ExternalName\",\"clusterIP\":\"\",\"clusterIPs\":[\"10.96.1.2\"],"
                 + "\"ipFamilies\":[\"IPv4\"],\"ipFamilyPolicy\":\"SingleStack\"}");
-        rules.prepareUpdate(before, named);
+        strategy.prepareUpdate(before, named);
         assertThat(named.at("/spec")).hasToString("{\"type\":\"ExternalName\"}");
     }
 
@@ -145,11 +146,11 @@ class ServiceStrategyTest {
         StoredObject balancer = stored("{\"type\":\"LoadBalancer\",\"clusterIP\":\"10.96.1.2\","
                 + "\"healthCheckNodePort\":30100,\"ports\":[{\"nodePort\":30053},{\"nodePort\":30053}]}");
         StoredObject plain = stored("{\"type\":\"ClusterIP\",\"clusterIP\":\"10.96.1.2\"}");
-        assertThat(rules.released(balancer, balancer)).isEmpty();
-        assertThat(rules.released(balancer, plain))
+        assertThat(strategy.released(balancer, balancer)).isEmpty();
+        assertThat(strategy.released(balancer, plain))
                 .extracting(AllocationRequest::wanted)
                 .containsExactly("30053", "30100");
-        assertThat(rules.released(plain, null))
+        assertThat(strategy.released(plain, null))
                 .extracting(AllocationRequest::wanted)
                 .containsExactly("10.96.1.2");
     }

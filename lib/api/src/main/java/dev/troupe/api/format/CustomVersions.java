@@ -12,9 +12,6 @@ public interface CustomVersions {
     /** The kind with the subresources, columns and selectable fields of a served version. */
     KindDefinition in(String version);
 
-    /** The format of objects in a version. */
-    ObjectFormat format(String version);
-
     /** What the definition says about a version; missing if there is none of that name. */
     JsonNode version(String name);
 

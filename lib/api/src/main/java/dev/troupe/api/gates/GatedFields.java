@@ -3,15 +3,17 @@ package dev.troupe.api.gates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.Resources;
+import dev.troupe.api.KindDefinition.SpecialFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fields of features that are off by default. As in kube-apiserver, they are removed from objects, unless an object
- * already has them.
+ * already has them. Those in a pod's spec are listed here, all others in the descriptions of their kinds.
  */
 public final class GatedFields {
     private static final List<String> POD_SPEC = List.of(
@@ -22,49 +24,17 @@ public final class GatedFields {
             "initContainers[].lifecycle.stopSignal",
             "ephemeralContainers[].lifecycle.stopSignal");
 
-    private static final List<String> POD_STATUS = List.of(
-            "status.nodeAllocatableResourceClaimStatuses", // DRANodeAllocatableResources
-            "status.containerStatuses[].volumeMounts[].volumeStatus", // ImageVolumeWithDigest
-            "status.initContainerStatuses[].volumeMounts[].volumeStatus",
-            "status.ephemeralContainerStatuses[].volumeMounts[].volumeStatus");
-
-    private static final List<String> DEVICE = List.of(
-            "nodeAllocatableResourceMappings", // DRANodeAllocatableResources
-            "attributes[].bools", // DRAListTypeAttributes
-            "attributes[].ints",
-            "attributes[].strings",
-            "attributes[].versions");
-
-    private static final List<FieldPath> TEMPLATE = paths("spec.template.spec.", POD_SPEC, List.of());
-
-    private static final Map<String, List<FieldPath>> BY_RESOURCE = Map.ofEntries(
-            Map.entry(Resources.PODS, paths("spec.", POD_SPEC, POD_STATUS)),
-            Map.entry("podtemplates", paths("template.spec.", POD_SPEC, List.of())),
-            Map.entry(Resources.REPLICA_SETS, TEMPLATE),
-            Map.entry(Resources.DEPLOYMENTS, TEMPLATE),
-            Map.entry(Resources.REPLICATION_CONTROLLERS, TEMPLATE),
-            Map.entry(Resources.DAEMON_SETS, TEMPLATE),
-            // MaxUnavailableStatefulSet
-            Map.entry(
-                    Resources.STATEFUL_SETS,
-                    paths(
-                            "spec.template.spec.",
-                            POD_SPEC,
-                            List.of("spec.updateStrategy.rollingUpdate.maxUnavailable"))),
-            Map.entry(Resources.JOBS, TEMPLATE),
-            Map.entry(Resources.CRON_JOBS, paths("spec.jobTemplate.spec.template.spec.", POD_SPEC, List.of())),
-            // VolumeLimitScaling
-            Map.entry(Resources.CSI_DRIVERS, paths("spec.", List.of("preventPodSchedulingIfMissing"), List.of())),
-            Map.entry("resourceslices.resource.k8s.io", paths("spec.devices[].", DEVICE, List.of())),
-            // CoordinatedLeaderElection
-            Map.entry(Resources.LEASES, paths("spec.", List.of("strategy", "preferredHolder"), List.of())));
+    private static final Map<String, List<FieldPath>> PATHS = new ConcurrentHashMap<>();
 
     private GatedFields() {}
 
-    private static List<FieldPath> paths(String prefix, List<String> relative, List<String> others) {
+    private static List<FieldPath> paths(SpecialFields fields) {
         List<FieldPath> paths = new ArrayList<>();
-        relative.forEach(path -> paths.add(FieldPath.of(prefix + path)));
-        others.forEach(path -> paths.add(FieldPath.of(path)));
+        if (fields.podTemplate() != null) {
+            String pod = fields.podTemplate().stream().map(field -> field + '.').collect(Collectors.joining());
+            POD_SPEC.forEach(path -> paths.add(FieldPath.of(pod + "spec." + path)));
+        }
+        fields.gated().forEach(path -> paths.add(FieldPath.of(path)));
         return List.copyOf(paths);
     }
 
@@ -75,8 +45,17 @@ public final class GatedFields {
      * @return warnings for the client, which has no other sign of the removal
      */
     public static List<String> drop(KindDefinition kind, @Nullable JsonNode before, ObjectNode next) {
+        if (kind.fields().podTemplate() == null && kind.fields().gated().isEmpty()) {
+            return List.of();
+        }
+        String resource = kind.resource();
+        List<FieldPath> gated = PATHS.get(resource);
+        if (gated == null) {
+            gated = paths(kind.fields());
+            PATHS.put(resource, gated);
+        }
         List<String> dropped = new ArrayList<>();
-        for (FieldPath path : BY_RESOURCE.getOrDefault(kind.resource(), List.of())) {
+        for (FieldPath path : gated) {
             if (path.isIn(next) && (before == null || !path.isIn(before))) {
                 path.remove(next);
                 dropped.add(path + ": left out, because its feature is off by default in Kubernetes 1.36");

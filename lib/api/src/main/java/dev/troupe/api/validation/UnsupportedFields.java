@@ -3,8 +3,6 @@ package dev.troupe.api.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.Resources;
-import dev.troupe.api.validation.batch.JobTemplates;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.Path;
@@ -20,22 +18,17 @@ final class UnsupportedFields {
 
     /** Unsupported fields in a new object. */
     static List<FieldError> check(KindDefinition kind, JsonNode object) {
-        JsonNode content = Fields.object(object, "spec");
-        return switch (kind.resource()) {
-            case Resources.PODS -> pod(content, Path.SPEC);
-            case Resources.REPLICA_SETS,
-                    Resources.DEPLOYMENTS,
-                    Resources.REPLICATION_CONTROLLERS,
-                    Resources.DAEMON_SETS,
-                    Resources.STATEFUL_SETS ->
-                pod(
-                        Fields.object(Fields.object(content, "template"), "spec"),
-                        Path.SPEC.child("template").child("spec"));
-            case Resources.JOBS, Resources.CRON_JOBS -> pod(JobTemplates.pod(object), JobTemplates.path(object));
-            case "podtemplates" ->
-                pod(Fields.object(Fields.object(object, "template"), "spec"), Path.TEMPLATE.child("spec"));
-            default -> List.of();
-        };
+        List<String> template = kind.fields().podTemplate();
+        if (template == null) {
+            return List.of();
+        }
+        JsonNode pod = object;
+        Path path = Path.ROOT;
+        for (int i = 0; i < template.size(); i++) {
+            pod = Fields.object(pod, template.get(i));
+            path = path.child(template.get(i));
+        }
+        return pod(Fields.object(pod, "spec"), template.isEmpty() ? Path.SPEC : path.child("spec"));
     }
 
     /** As {@link #check}, but an existing object may keep its fields. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.format.ObjectFormat;
+import dev.troupe.api.format.ObjectFormats;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +20,7 @@ class ValueDefaultsTest {
                  "volumes":[{"rbd":{"user":"me"}},{"azureDisk":{}},{"configMap":{}}]}}""";
 
     private static ObjectNode written(String resource, JsonNode before, String json) {
-        ObjectFormat format = Kinds.builtIn().get(resource).format();
+        ObjectFormat format = ObjectFormats.of(Kinds.builtIn().get(resource));
         ObjectNode next = (ObjectNode) Json.read(json);
         format.complete(next);
         format.completeChanges(before, next);
@@ -52,7 +53,7 @@ class ValueDefaultsTest {
     @Test
     void aTemplateOfAnEarlierReleaseStaysUntilItsValuesChange() {
         ObjectNode stored = (ObjectNode) Json.read(deployment("100u"));
-        Kinds.builtIn().get("deployments.apps").format().complete(stored);
+        ObjectFormats.of(Kinds.builtIn().get("deployments.apps")).complete(stored);
 
         assertThat(written("deployments.apps", stored, deployment("100u"))).isEqualTo(stored);
         assertThat(written("deployments.apps", stored, deployment("200u"))

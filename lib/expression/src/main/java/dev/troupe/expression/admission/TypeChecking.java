@@ -11,6 +11,7 @@ import dev.cel.common.types.StructType;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class TypeChecking {
     private @Nullable Schema schema(KindDefinition kind, String version) {
         return kind.custom() == null
                 ? schemas.find(kind.schema())
-                : kind.custom().format(version).schema();
+                : ObjectFormats.of(kind.custom(), version).schema();
     }
 
     private static void declare(ExpressionCompiler compiler, JsonNode variables) {

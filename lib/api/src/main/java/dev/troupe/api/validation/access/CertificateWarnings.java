@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.KindWarnings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Warns about TLS Secrets whose key does not match their certificate, with the messages of Go's {@code tls} package.
  */
 public final class CertificateWarnings {
+    public static final KindWarnings SECRET = KindWarnings.ofContent(CertificateWarnings::check);
+
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
     private static final String CERTIFICATE = "CERTIFICATE";

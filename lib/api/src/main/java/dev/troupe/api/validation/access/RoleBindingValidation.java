@@ -12,13 +12,16 @@ import java.util.List;
 
 /** RoleBindings and ClusterRoleBindings: one role, which stays, and any number of subjects. */
 public final class RoleBindingValidation implements KindValidation {
+    public static final RoleBindingValidation ROLE_BINDING = new RoleBindingValidation(true);
+    public static final RoleBindingValidation CLUSTER_ROLE_BINDING = new RoleBindingValidation(false);
+
     private static final String GROUP = "rbac.authorization.k8s.io";
 
     private final boolean namespaced;
     private final List<String> roleKinds;
 
     /** @param namespaced whether a Role may be bound too */
-    public RoleBindingValidation(boolean namespaced) {
+    private RoleBindingValidation(boolean namespaced) {
         this.namespaced = namespaced;
         this.roleKinds = namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole");
     }

@@ -11,9 +11,12 @@ import dev.troupe.api.validation.common.Path;
 
 /** Roles and ClusterRoles. A rule is about resources or about paths; paths belong to no namespace. */
 public final class RoleValidation implements KindValidation {
+    public static final RoleValidation ROLE = new RoleValidation(true);
+    public static final RoleValidation CLUSTER_ROLE = new RoleValidation(false);
+
     private final boolean namespaced;
 
-    public RoleValidation(boolean namespaced) {
+    private RoleValidation(boolean namespaced) {
         this.namespaced = namespaced;
     }
 

@@ -14,16 +14,6 @@ public final class JobTemplates {
 
     private JobTemplates() {}
 
-    /** The spec of the pods. */
-    public static JsonNode pod(JsonNode object) {
-        return Fields.object(Fields.object(job(object), "template"), "spec");
-    }
-
-    /** The path of {@link #pod}. */
-    public static Path path(JsonNode object) {
-        return jobPath(object).child("template").child("spec");
-    }
-
     public static void warn(ObjectNode object, List<String> warnings) {
         JsonNode job = job(object);
         if (Fields.text(job, "completionMode").equals(JobSpecRules.INDEXED)

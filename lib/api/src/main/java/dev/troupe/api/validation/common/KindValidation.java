@@ -4,6 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The validation rules of one kind, in addition to those for metadata. */
 public interface KindValidation {
+    /** No rules, except that names can be part of a path. */
+    KindValidation PATH_SEGMENT_NAMES = () -> NameRule.PATH_SEGMENT;
+
+    /** No rules, except that names are DNS subdomains. */
+    KindValidation SUBDOMAIN_NAMES = () -> NameRule.DNS_SUBDOMAIN;
 
     NameRule names();
 
@@ -18,9 +23,4 @@ public interface KindValidation {
 
     /** Checks a write of the status subresource. */
     default void status(ObjectNode old, ObjectNode next, Errors errors) {}
-
-    /** A kind with no rules except for its names. */
-    static KindValidation named(NameRule rule) {
-        return () -> rule;
-    }
 }

@@ -131,7 +131,7 @@ public final class MetadataRules {
     }
 
     private static boolean needsDomains(KindDefinition kind) {
-        return kind.custom() == null
+        return !kind.isCustom()
                 && !ANY_FINALIZER_GROUPS.contains(kind.group())
                 && !kind.resource().equals(Resources.EVENTS);
     }

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.KindWarnings;
 import java.util.List;
 import java.util.Locale;
 
 /** Warnings about single settings of workloads, quotas and drivers. */
 public final class SettingWarnings {
+    public static final KindWarnings RESOURCE_SLICE =
+            KindWarnings.ofContent((slice, warnings) -> resourceSlice(Fields.object(slice, "spec"), warnings));
+
     private static final List<String> LIMITED = List.of("cpu", "memory", "storage", "ephemeral-storage");
 
     private SettingWarnings() {}

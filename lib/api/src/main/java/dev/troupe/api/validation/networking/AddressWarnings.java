@@ -5,11 +5,15 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.KindWarnings;
 import dev.troupe.api.validation.common.Path;
 import java.util.List;
 
 /** Warns about valid addresses and networks in a notation that some programs misinterpret. */
 public final class AddressWarnings {
+    public static final KindWarnings NETWORK_POLICY =
+            KindWarnings.ofContent((policy, warnings) -> policy(Fields.object(policy, "spec"), warnings));
+
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
     private AddressWarnings() {}

@@ -2,11 +2,14 @@ package dev.troupe.api.validation.networking;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.KindWarnings;
 import dev.troupe.api.validation.common.Path;
 import java.util.List;
 
 /** Warnings about Services. */
 public final class ServiceWarnings {
+    public static final KindWarnings SERVICE = KindWarnings.ofContent(ServiceWarnings::check);
+
     private static final String HINTS = "service.kubernetes.io/topology-aware-hints";
     private static final String EXTERNAL_NAME = "ExternalName";
 

@@ -3,7 +3,6 @@ package dev.troupe.api.validation.pod;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.Resources;
 import dev.troupe.api.defaults.AppArmorAnnotations;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
@@ -27,27 +26,6 @@ public final class ProfileAnnotations {
     private static final String LOCAL = "localhost/";
     private static final Set<String> SECCOMP_PROFILES = Set.of("runtime/default", "docker/default", "unconfined");
     private static final Set<String> APP_ARMOR_PROFILES = Set.of("", "runtime/default", "unconfined");
-
-    private static final List<String> TEMPLATE = List.of("spec", "template");
-    private static final Map<String, List<String>> PLACES = Map.of(
-            Resources.PODS,
-            List.of(),
-            "podtemplates",
-            List.of("template"),
-            Resources.CRON_JOBS,
-            List.of("spec", "jobTemplate", "spec", "template"),
-            Resources.JOBS,
-            TEMPLATE,
-            Resources.DEPLOYMENTS,
-            TEMPLATE,
-            Resources.REPLICA_SETS,
-            TEMPLATE,
-            Resources.REPLICATION_CONTROLLERS,
-            TEMPLATE,
-            Resources.DAEMON_SETS,
-            TEMPLATE,
-            Resources.STATEFUL_SETS,
-            TEMPLATE);
 
     private record Container(JsonNode tree, Path path) {}
 
@@ -74,7 +52,7 @@ public final class ProfileAnnotations {
     }
 
     public static List<FieldError> check(KindDefinition kind, JsonNode object) {
-        List<String> place = PLACES.get(kind.resource());
+        List<String> place = kind.fields().podTemplate();
         if (place == null || isControlled(object)) {
             return List.of();
         }

@@ -2,6 +2,7 @@ package dev.troupe.api.validation.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.KindWarnings;
 import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
 import java.util.List;
@@ -9,6 +10,10 @@ import java.util.Map;
 
 /** Warns about node selectors with deprecated labels, and pod selectors that match no pod. */
 public final class SchedulingWarnings {
+    public static final KindWarnings STORAGE_CLASS = KindWarnings.ofContent(SchedulingWarnings::topologies);
+    public static final KindWarnings STORAGE_CAPACITY = KindWarnings.ofContent(SchedulingWarnings::nodeTopology);
+    public static final KindWarnings RUNTIME_CLASS = KindWarnings.ofContent(SchedulingWarnings::runtimeClass);
+
     private static final Map<String, String> LABELS = Map.of(
             "beta.kubernetes.io/arch", "deprecated since v1.14; use \"kubernetes.io/arch\" instead",
             "beta.kubernetes.io/os", "deprecated since v1.14; use \"kubernetes.io/os\" instead",

@@ -18,6 +18,9 @@ import java.util.Set;
  * @param mutating whether it is a MutatingAdmissionPolicyBinding
  */
 public record AdmissionBindingValidation(boolean mutating) implements KindValidation {
+    public static final AdmissionBindingValidation VALIDATING = new AdmissionBindingValidation(false);
+    public static final AdmissionBindingValidation MUTATING = new AdmissionBindingValidation(true);
+
     private static final List<String> ACTIONS = List.of("Audit", "Deny", "Warn");
 
     @Override

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * @param mutating whether it is a MutatingAdmissionPolicy
  */
 public record AdmissionPolicyValidation(boolean mutating) implements KindValidation {
+    public static final AdmissionPolicyValidation VALIDATING = new AdmissionPolicyValidation(false);
+    public static final AdmissionPolicyValidation MUTATING = new AdmissionPolicyValidation(true);
+
     private static final List<String> REASONS = List.of("Forbidden", "Invalid", "RequestEntityTooLarge");
     private static final List<String> PATCH_TYPES = List.of("ApplyConfiguration", "JSONPatch");
     private static final int MOST_ANNOTATIONS = 20;

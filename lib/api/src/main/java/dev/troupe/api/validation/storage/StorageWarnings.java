@@ -6,6 +6,7 @@ import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.KindWarnings;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.api.validation.common.ResourceQuantities;
 import dev.troupe.api.validation.pod.SchedulingWarnings;
@@ -14,6 +15,9 @@ import java.util.Map;
 
 /** Warnings about PersistentVolumes, and about claims and their templates. */
 public final class StorageWarnings {
+    public static final KindWarnings VOLUME = KindWarnings.ofContent(StorageWarnings::volume);
+    public static final KindWarnings CLAIM = KindWarnings.ofContent(StorageWarnings::claim);
+
     private static final String CLASS = OldAnnotations.STORAGE_CLASS;
     private static final String CLASS_MESSAGE = "deprecated since v1.8; use \"storageClassName\" attribute instead";
     private static final String OPTIONS = OldAnnotations.MOUNT_OPTIONS;
