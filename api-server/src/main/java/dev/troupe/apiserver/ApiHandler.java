@@ -3,7 +3,7 @@ package dev.troupe.apiserver;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.validation.ObjectWarnings;
 import dev.troupe.apiserver.aggregation.Aggregator;
 import dev.troupe.apiserver.aggregation.RemoteGroups;

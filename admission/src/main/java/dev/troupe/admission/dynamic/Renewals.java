@@ -2,9 +2,9 @@ package dev.troupe.admission.dynamic;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.format.CustomVersions;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.Admission;

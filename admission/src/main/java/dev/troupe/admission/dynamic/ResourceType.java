@@ -3,7 +3,7 @@ package dev.troupe.admission.dynamic;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.conversion.Conversion;
 import dev.troupe.conversion.Conversions;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.openapi.OpenApiDocuments;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.customresource.PublishedSchema;

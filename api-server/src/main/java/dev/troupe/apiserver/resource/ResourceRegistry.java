@@ -1,9 +1,9 @@
 package dev.troupe.apiserver.resource;
 
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
-import dev.troupe.api.format.CustomVersions;
 import dev.troupe.conversion.Conversion;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.httpserver.RequestInfo;

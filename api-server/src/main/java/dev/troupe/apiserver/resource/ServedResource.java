@@ -1,9 +1,9 @@
 package dev.troupe.apiserver.resource;
 
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.format.BuiltInFormat;
-import dev.troupe.api.format.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.EmptyParts;

@@ -1,8 +1,8 @@
 package dev.troupe.apiserver.table;
 
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.KindParts;
-import dev.troupe.api.format.CustomVersions;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,11 @@
 package dev.troupe.cli.rules;
 
+import java.util.regex.Matcher;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -55,6 +59,8 @@ class ArchitectureTest {
             Map.entry("cluster", "authentication persistence service"),
             Map.entry("server", "apiserver certificates cluster node scheduler storage vxlan workload"),
             Map.entry("cli", "server kubectl"));
+
+    private static final Pattern API_PACKAGE = Pattern.compile("dev\\.troupe\\.(api(\\.\\w+)?)(\\..+)?");
 
     private static final Pattern WRITING = Pattern.compile(
             "java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter|copy|move)\\("
@@ -116,6 +122,29 @@ class ArchitectureTest {
     private static Stream<String> reachableFrom(String module) {
         Stream<String> used = Stream.of(USES.get(module).split(" ")).filter(name -> !name.isEmpty());
         return Stream.concat(Stream.of(module), used.flatMap(ArchitectureTest::reachableFrom));
+    }
+
+    /**
+     * {@code KindDefinition} and the other classes in the root of {@code api} are the base of its packages. A package counts
+     * together with its sub-packages.
+     */
+    @Test
+    void thePackagesOfObjectsFormNoCircle() {
+        slices().assignedFrom(new SliceAssignment() {
+                    @Override
+                    public SliceIdentifier getIdentifierOf(JavaClass type) {
+                        Matcher name = API_PACKAGE.matcher(type.getPackageName());
+                        return name.matches() ? SliceIdentifier.of(name.group(1)) : SliceIdentifier.ignore();
+                    }
+
+                    @Override
+                    public String getDescription() {
+                        return "the packages of the module api";
+                    }
+                })
+                .should()
+                .beFreeOfCycles()
+                .check(ProductClasses.ALL);
     }
 
     /** The libraries of jvm-clients need other versions of Vert.x, Pekko and protobuf than Troupe. */

@@ -3,8 +3,8 @@ package dev.troupe.api;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.format.CustomVersions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -186,6 +186,30 @@ public record KindDefinition(
      * @param wide whether it is shown only with {@code -o wide}
      */
     public record Column(String name, String path, String type, boolean wide, String description) {}
+
+    /** The versions of a kind that a CustomResourceDefinition describes. */
+    public interface CustomVersions {
+        /** The names of the served versions, the preferred one first. */
+        List<String> served();
+
+        /** The kind with the subresources, columns and selectable fields of a served version. */
+        KindDefinition in(String version);
+
+        /** What the definition says about a version; missing if there is none of that name. */
+        JsonNode version(String name);
+
+        /** The warning for each request in a version; empty if it is not deprecated. */
+        String deprecation(String version);
+
+        /** Whether a webhook converts objects between versions. */
+        boolean hasWebhook();
+
+        /** The CustomResourceDefinition. */
+        JsonNode definition();
+
+        /** The revision of the CustomResourceDefinition. Objects with a lower one may lack defaults, or have another version. */
+        long revision();
+    }
 
     /** Another group version that serves the same objects. */
     public record Alias(String group, String version, String schema) {}

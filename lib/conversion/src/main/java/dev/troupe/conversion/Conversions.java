@@ -1,8 +1,8 @@
 package dev.troupe.conversion;
 
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.Resources;
-import dev.troupe.api.format.CustomVersions;
 
 /**
  * Finds the conversions between the versions of a kind.

@@ -2,7 +2,7 @@ package dev.troupe.conversion;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.protocol.object.StoredObject;

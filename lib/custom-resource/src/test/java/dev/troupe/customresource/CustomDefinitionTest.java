@@ -2,7 +2,7 @@ package dev.troupe.customresource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 

@@ -12,6 +12,7 @@ public interface Allocator {
     Allocator NONE = (owner, _, _) -> {
         throw new IllegalStateException(owner + " allocates no values");
     };
+
     /** Provides an allocator, which exists only after the entities have started, because it writes through them. */
     interface Source {
         Allocator get();

@@ -1,6 +1,7 @@
 package dev.troupe.api.format;
 
 import dev.troupe.api.KindDefinition;
+import dev.troupe.api.KindDefinition.CustomVersions;
 
 /** Finds the format of a kind. */
 public final class ObjectFormats {

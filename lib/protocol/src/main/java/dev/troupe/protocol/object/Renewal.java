@@ -5,7 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
-import dev.troupe.api.format.CustomVersions;
+import dev.troupe.api.KindDefinition.CustomVersions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
