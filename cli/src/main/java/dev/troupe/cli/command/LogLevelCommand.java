@@ -1,8 +1,10 @@
 package dev.troupe.cli.command;
 
+import java.nio.charset.StandardCharsets;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
-import dev.troupe.cli.client.ApiHttpClient;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.httpserver.DebugFlags;
 import java.io.IOException;
@@ -44,10 +46,10 @@ public final class LogLevelCommand implements Callable<Integer> {
         Credentials credentials = Credentials.read(
                 cluster.kubeconfig(), "run this on a control node, or select a cluster with --dir or --kubeconfig");
         int exitCode = 0;
-        try (ApiHttpClient api = new ApiHttpClient(credentials.tls(), TIMEOUT)) {
-            for (String node : nodes.isEmpty() ? allNodes(api, credentials) : nodes) {
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+            for (String node : nodes.isEmpty() ? allNodes(api) : nodes) {
                 try {
-                    System.out.println(node + ": " + describe(levelsAfterChange(api, credentials, node)));
+                    System.out.println(node + ": " + describe(levelsAfterChange(api, node)));
                 } catch (IOException | IllegalStateException e) {
                     System.err.println("troupe: " + Failures.text(e));
                     exitCode = 1;
@@ -57,8 +59,8 @@ public final class LogLevelCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    private static List<String> allNodes(ApiHttpClient api, Credentials credentials) throws IOException {
-        return api.ask(HttpRequest.newBuilder(credentials.server().resolve(NODES)))
+    private static List<String> allNodes(RestClient api) throws IOException {
+        return api.get(NODES).send()
                 .orThrow("nodes")
                 .body()
                 .path("items")
@@ -67,13 +69,10 @@ public final class LogLevelCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private JsonNode levelsAfterChange(ApiHttpClient api, Credentials credentials, String node) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                credentials.server().resolve(NODES + '/' + node + "/proxy" + DebugFlags.LOG_LEVEL_PATH));
-        if (!change.isEmpty()) {
-            request.PUT(HttpRequest.BodyPublishers.ofString(String.join("=", change)));
-        }
-        return api.ask(request).orThrow(node).body();
+    private JsonNode levelsAfterChange(RestClient api, String node) throws IOException {
+        String path = NODES + '/' + node + "/proxy" + DebugFlags.LOG_LEVEL_PATH;
+        RestRequest request = change.isEmpty() ? api.get(path) : api.request("PUT", path).body("text/plain", String.join("=", change));
+        return request.send().orThrow(node).body();
     }
 
     private static String describe(JsonNode levels) {
