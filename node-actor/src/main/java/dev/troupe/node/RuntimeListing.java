@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /** The sandboxes and containers of one node's pods in the runtime. */
 record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> containers) {
-    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(RuntimeListing.class), "node-agent");
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(RuntimeListing.class), "node-agent");
 
     /** Asks the runtime, and counts what it finds in the metrics. */
     static CompletionStage<RuntimeListing> of(ContainerRuntime runtime, String nodeName) {

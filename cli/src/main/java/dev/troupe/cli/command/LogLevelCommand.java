@@ -1,14 +1,12 @@
 package dev.troupe.cli.command;
 
-import java.nio.charset.StandardCharsets;
-import dev.troupe.pki.client.RestRequest;
-import dev.troupe.pki.client.RestClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.httpserver.DebugFlags;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -60,7 +58,8 @@ public final class LogLevelCommand implements Callable<Integer> {
     }
 
     private static List<String> allNodes(RestClient api) throws IOException {
-        return api.get(NODES).send()
+        return api.get(NODES)
+                .send()
                 .orThrow("nodes")
                 .body()
                 .path("items")
@@ -71,7 +70,9 @@ public final class LogLevelCommand implements Callable<Integer> {
 
     private JsonNode levelsAfterChange(RestClient api, String node) throws IOException {
         String path = NODES + '/' + node + "/proxy" + DebugFlags.LOG_LEVEL_PATH;
-        RestRequest request = change.isEmpty() ? api.get(path) : api.request("PUT", path).body("text/plain", String.join("=", change));
+        RestRequest request = change.isEmpty()
+                ? api.get(path)
+                : api.request("PUT", path).body("text/plain", String.join("=", change));
         return request.send().orThrow(node).body();
     }
 
