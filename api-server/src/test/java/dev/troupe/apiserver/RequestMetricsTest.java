@@ -11,7 +11,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,17 +66,25 @@ final class RequestMetricsTest {
     @Test
     void countsRequestsWithKubernetesLabels() throws Exception {
         String path = "/api/v1/namespaces/default/endpoints";
+        String sizeSum = "apiserver_response_sizes_sum" + labels("endpoints", "namespace", "LIST");
+        double sizesBefore = value(sizeSum);
+        // Tests that go through all kinds may have run before.
+        Map<String, Double> before = new HashMap<>();
+        for (String series : List.of(
+                requests("LIST", "", "endpoints", "namespace", 200),
+                requests("GET", "", "endpoints", "resource", 404),
+                requests("POST", "All", "endpoints", "resource", 201),
+                "apiserver_response_sizes_count" + labels("endpoints", "namespace", "LIST"))) {
+            before.put(series, value(series));
+        }
         server.get(path);
         server.get(path + "/absent");
         server.send(server.request(path + "?dryRun=All")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(
                         "{\"apiVersion\":\"v1\",\"kind\":\"Endpoints\",\"metadata\":{\"name\":\"a\"}}")));
-        awaitValue(requests("LIST", "", "endpoints", "namespace", 200), 1);
-        awaitValue(requests("GET", "", "endpoints", "resource", 404), 1);
-        awaitValue(requests("POST", "All", "endpoints", "resource", 201), 1);
-        awaitValue("apiserver_response_sizes_count" + labels("endpoints", "namespace", "LIST"), 1);
-        assertThat(value("apiserver_response_sizes_sum" + labels("endpoints", "namespace", "LIST")))
+        before.forEach((series, count) -> awaitValue(series, count + 1));
+        assertThat(value(sizeSum) - sizesBefore)
                 .isEqualTo(server.get(path).body().length());
         assertThat(server.get("/metrics").body())
                 .contains("# TYPE apiserver_request_duration_seconds histogram")

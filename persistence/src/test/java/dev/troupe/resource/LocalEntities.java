@@ -81,7 +81,7 @@ public final class LocalEntities {
             ResourceKey key, Function<ActorRef<ObjectCommand.Reply>, ObjectCommand> command) {
         return AskPattern.<ObjectCommand, ObjectCommand.Reply>ask(
                         entity(key), command::apply, TIMEOUT, kit.system().scheduler())
-                .thenApply(LocalEntities::object);
+                .thenApplyAsync(LocalEntities::object, kit.system().executionContext());
     }
 
     private static StoredObject object(ObjectCommand.Reply reply) {

@@ -8,6 +8,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.SystemPriorities;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.IngressClasses;
@@ -17,6 +18,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.rbac.AggregatedRules;
 import dev.troupe.rbac.DefaultRoles;
 import java.time.InstantSource;
 import java.util.List;
@@ -71,9 +73,20 @@ public final class DefaultObjects {
                 .thenCompose(made -> roles(objects, feed, clock));
     }
 
-    /** Adds what default roles and bindings lack, as kube-apiserver does at each start. */
+    /**
+     * Adds what default roles and bindings lack, as kube-apiserver does at each start. Aggregated roles come last, so that
+     * their controller has its own rights by then.
+     */
     private static CompletionStage<Void> roles(ObjectClient objects, ChangeFeed feed, InstantSource clock) {
+        return roles(objects, feed, false, clock)
+                .thenCompose(made -> feed.catchUp())
+                .thenCompose(head -> roles(objects, feed, true, clock));
+    }
+
+    private static CompletionStage<Void> roles(
+            ObjectClient objects, ChangeFeed feed, boolean aggregated, InstantSource clock) {
         return CompletableFuture.allOf(DefaultRoles.all().entrySet().stream()
+                .filter(entry -> AggregatedRules.isAggregated(entry.getValue()) == aggregated)
                 .map(entry -> role(objects, feed, entry.getKey(), entry.getValue(), clock))
                 .map(CompletionStage::toCompletableFuture)
                 .toArray(CompletableFuture[]::new));
@@ -112,10 +125,8 @@ public final class DefaultObjects {
 
     private static CompletionStage<Void> write(
             ObjectClient objects, ChangeFeed feed, ObjectNode service, InstantSource clock) {
-        ResourceKey key = new ResourceKey(
-                Resources.SERVICES,
-                Json.text(service.path("metadata"), "namespace"),
-                Json.text(service.path("metadata"), "name"));
+        ObjectMetaView metadata = ObjectMetaView.of(service);
+        ResourceKey key = new ResourceKey(Resources.SERVICES, metadata.namespace(), metadata.name());
         return write(objects, feed, key, service, clock);
     }
 

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 final class NodeAccessSettingsTest {
     @Test
     void defaultsAreThese() {
-        assertThat(NodeAccessSettings.from(ConfigFactory.load()))
+        assertThat(NodeAccessSettings.from(ConfigFactory.parseString("troupe.api.native-tls = true")
+                        .withFallback(ConfigFactory.load())))
                 .isEqualTo(new NodeAccessSettings(10_250, Duration.ofSeconds(3), true));
     }
 

@@ -159,6 +159,9 @@ class ITMetrics {
         workspace.apply(BUSY);
         workspace.awaitReady("busy");
         String node = "/api/v1/nodes/" + cluster.nodeName() + "/proxy";
+        // A new node has no usage before its second measurement.
+        workspace.awaitTrue(
+                () -> workspace.api().get(node + "/metrics/resource").code() == 200);
         for (String path : List.of(
                 "/metrics",
                 "/metrics/slis",

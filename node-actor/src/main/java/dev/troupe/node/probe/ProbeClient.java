@@ -98,10 +98,16 @@ final class ProbeClient implements AutoCloseable {
         return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** Servers made of a shell script end their lines without CR. A kubelet accepts that; Vert.x has no option for it. */
+    /**
+     * Simple servers end their lines without CR, or send two headers for the length of a body. A kubelet accepts that, and a
+     * failed probe would kill a healthy container. Vert.x has no options for it.
+     */
     private static Future<Response> send(HttpClientRequest request) {
         HttpDecoderConfig lenient = new HttpDecoderConfig()
                 .setStrictLineParsing(false)
+                .setAllowDuplicateContentLengths(true)
+                .setUseRfc9112TransferEncoding(false)
+                .setValidateHeaders(false)
                 .setMaxInitialLineLength(MAX_HEAD_BYTES)
                 .setMaxHeaderSize(MAX_HEAD_BYTES);
         ((ConnectionBase) request.connection())

@@ -174,6 +174,9 @@ class HttpCheckTest {
                 "HTTP/1.1 200 OK\n\nfine",
                 "HTTP/1.0 200\nServer: nc\n\n",
                 "HTTP/1.1 200 OK\r\n" + "Set-Cookie: a=0123456789\r\n".repeat(1000) + "\r\n",
+                "HTTP/1.1 200 OK\r\nContent-Length: 2\r\nContent-Length: 2\r\n\r\nok",
+                "HTTP/1.1 200 OK\r\nContent-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n",
+                "HTTP/1.0 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nshort",
                 "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nlonger than it says\r\n",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n")) {

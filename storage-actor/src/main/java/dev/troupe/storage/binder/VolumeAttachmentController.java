@@ -49,7 +49,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     private static final String COMPONENT = "attachdetach-controller";
 
     /** After this time, the pods hear that no attacher has answered. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration ATTACHER_TIMEOUT = Duration.ofMinutes(2);
 
     private final Controller.Context context;
     private final ObjectWriter writer;
@@ -227,13 +227,16 @@ public final class VolumeAttachmentController implements Reconciler<String> {
 
     /**
      * Deletes the attachments of a volume whose CSIDriver now says that it needs none. Each one
-     * stays until its pods have started, because the driver may still expect it for their mounts.
+     * stays until its pods have started, because the driver may still expect it for their mounts. A disk that is attached and
+     * mounted stays too: its attacher would detach it under the file system.
      */
     private CompletionStage<ReconcileResult> dropAttachments(String volume, List<User> users) {
         Set<String> starting =
                 users.stream().filter(user -> !user.isRunning()).map(User::node).collect(Collectors.toSet());
         return ReconcileResult.all(use.attachments(volume).stream()
                 .filter(attachment -> !starting.contains(attachment.node()))
+                .filter(attachment -> !use.isReported(attachment)
+                        || !attachment.object().view().at("/status/attached").asBoolean())
                 .map(Attachment::object)
                 .filter(attachment -> !attachment.header().terminating())
                 .map(this::delete)
@@ -279,7 +282,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         String error = tree.at("/status/attachError/message").asText();
         if (error.isEmpty()) {
             Instant now = context.clock().instant();
-            Instant end = ObjectMetaView.of(tree).creationTimestamp().plus(PATIENCE);
+            Instant end = ObjectMetaView.of(tree).creationTimestamp().plus(ATTACHER_TIMEOUT);
             if (now.isBefore(end)) {
                 return ReconcileResult.again(DurationLimits.delay(now, end));
             }

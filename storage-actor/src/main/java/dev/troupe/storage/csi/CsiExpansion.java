@@ -117,7 +117,10 @@ final class CsiExpansion {
         }
         Quantity requested =
                 Quantity.parse(claim.at("/spec/resources/requests/storage").asText(capacity(volume)));
-        boolean givesUp = refusal.isLasting() || requested.compareTo(Quantity.parse(capacity(volume))) != 0;
+        // Not the capacity: drivers round up.
+        Quantity attempted =
+                Quantity.parse(claim.at("/status/allocatedResources/storage").asText(capacity(volume)));
+        boolean givesUp = refusal.isLasting() || requested.compareTo(attempted) != 0;
         objects.expanding(
                 claim,
                 givesUp ? ClaimResize.GIVEN_UP : ClaimResize.ON_NODE,

@@ -146,6 +146,20 @@ class VolumeAttachmentControllerTest {
     }
 
     @Test
+    void aDiskThatIsAttachedAndMountedStaysWhenItsDriverNoLongerRequiresThat() {
+        ResourceKey first = pod("first", "n1");
+        awaitAttachments("n1");
+        cluster.edit(attachment("n1"), tree -> Json.child(tree, "status").put("attached", true));
+        setInUse("n1", DISK);
+        cluster.edit(first, tree -> Json.child(tree, "status").put("phase", "Running"));
+
+        attachNothing();
+        awaitRefusal("second", "node n1 has it");
+
+        assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
+    }
+
+    @Test
     void aNodeListsItsAttachedVolumes() {
         ResourceKey pod = pod("first", "n1");
         awaitAttachments("n1");

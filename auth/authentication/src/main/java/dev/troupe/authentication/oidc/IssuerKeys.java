@@ -35,7 +35,7 @@ final class IssuerKeys {
     private static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(1);
 
     /** How long a request waits for a new key. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration FETCH_WAIT = Duration.ofSeconds(5);
 
     private final Issuer issuer;
     private final InstantSource clock;
@@ -77,7 +77,9 @@ final class IssuerKeys {
     @Nullable
     CompletionStage<Void> running() {
         CompletableFuture<Void> fetch = current;
-        return fetch.isDone() ? null : fetch.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        return fetch.isDone()
+                ? null
+                : fetch.copy().completeOnTimeout(null, FETCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Fetches the keys if that is due; call this every few seconds. */

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Fetches an issuer's public keys: its discovery document contains their address. */
 final class KeyFetch {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MOST_BYTES = 1024 * 1024;
     private static final int OK = 200;
     private static final JWKMatcher FOR_SIGNATURES =
@@ -34,13 +34,13 @@ final class KeyFetch {
     private KeyFetch() {}
 
     /**
-     * The current keys. Blocks, at most twice {@link #PATIENCE}.
+     * The current keys. Blocks, at most twice {@link #TIMEOUT}.
      *
      * @throws IOException with the cause if the issuer does not answer, or not as expected
      */
     static List<JWK> keys(Issuer issuer, Egress egress) throws IOException, InterruptedException {
         HttpClient client = egress.client(issuer.authorities())
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .build();
         try {
@@ -76,7 +76,7 @@ final class KeyFetch {
         CompletableFuture<HttpResponse<String>> sent =
                 client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MOST_BYTES));
         try {
-            HttpResponse<String> response = sent.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            HttpResponse<String> response = sent.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (response.statusCode() != OK) {
                 throw new IOException(egress.describe(url) + " answers " + response.statusCode());
             }
@@ -84,7 +84,7 @@ final class KeyFetch {
         } catch (ExecutionException e) {
             throw new IOException(egress.describe(url) + ": " + Failures.text(e), e);
         } catch (TimeoutException e) {
-            throw new IOException(egress.describe(url) + " has not answered within " + PATIENCE.toSeconds() + " s", e);
+            throw new IOException(egress.describe(url) + " has not answered within " + TIMEOUT.toSeconds() + " s", e);
         }
     }
 }

@@ -27,7 +27,7 @@ public final class FailureLog {
     static final int MAX_CAUSES = 32;
 
     private static final int MAX_CAUSE_CHARS = 2000;
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Pattern DETAIL = Pattern.compile("\"[^\"]*\"|\\d+");
     private static final Cause OTHER_CAUSES = new Cause("", "");
     private static final Set<String> PACKAGES_OF_DEFECTS = Set.of("java.lang", "java.util");
     private static final Map<Source, Map<Cause, Repeats>> RECENT_BY_SOURCE = new ConcurrentHashMap<>();
@@ -51,7 +51,7 @@ public final class FailureLog {
 
     private record Source(Logger log, String component) {}
 
-    /** @param text without its numbers, because times, ports and revisions differ in each repeat */
+    /** @param text without its numbers and quoted names, because times, ports, revisions and generated names differ in each repeat */
     private record Cause(String action, String text) {}
 
     private record Failure(String action, Object subject, String text) {}
@@ -114,7 +114,7 @@ public final class FailureLog {
     }
 
     private boolean countIfRepeated(Failure failure) {
-        Cause cause = new Cause(failure.action(), NUMBER.matcher(failure.text()).replaceAll("0"));
+        Cause cause = new Cause(failure.action(), DETAIL.matcher(failure.text()).replaceAll("0"));
         synchronized (recent) {
             Cause counted = recent.size() < MAX_CAUSES || recent.containsKey(cause) ? cause : OTHER_CAUSES;
             Repeats before = recent.get(counted);

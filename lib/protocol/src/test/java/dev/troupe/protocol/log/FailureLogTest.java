@@ -43,6 +43,14 @@ class FailureLogTest {
     }
 
     @Test
+    void causesThatDifferInQuotedNamesAreOne() {
+        failures.warn("create", "a", "pods \"web-xkqzb\" is forbidden");
+        failures.warn("create", "a", "pods \"web-rtwvn\" is forbidden");
+
+        assertThat(warnings()).hasSize(1);
+    }
+
+    @Test
     void logsACauseAtOnceAndSumsUpItsRepeatsAlsoWhenTheyStop() {
         failures.warn("start", "a", new CompletionException(new IOException("disk full")));
         failures.warn("start", "b", "disk full");
