@@ -92,7 +92,6 @@ class ProtobufEncodingTest {
         assertThat(container.getSecurityContext().hasRunAsUser()).isTrue();
     }
 
-    /** docs/figures.md has the figure. */
     @Test
     void aRunningPodNeedsLessThanHalfOfTheBytes() {
         byte[] pod = Json.write(Json.read("""
