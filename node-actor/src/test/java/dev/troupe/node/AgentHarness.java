@@ -280,6 +280,7 @@ final class AgentHarness implements AutoCloseable {
     /** Volumes that are only recorded. */
     static final class FakeVolumes implements VolumeManager {
         final Set<String> mounted = ConcurrentHashMap.newKeySet();
+        final Set<String> names = ConcurrentHashMap.newKeySet();
         volatile String failure = "";
         volatile Function<String, VolumeFailure> kind = VolumeFailure::new;
         volatile List<String> inUse = List.of();
@@ -303,6 +304,7 @@ final class AgentHarness implements AutoCloseable {
             mounted.add(pod.getMetadata().getUid());
             Map<String, Path> paths = new HashMap<>();
             pod.getSpec().getVolumes().forEach(v -> paths.put(v.getName(), Path.of("/volumes", v.getName())));
+            names.addAll(paths.keySet());
             return CompletableFuture.completedFuture(paths);
         }
 

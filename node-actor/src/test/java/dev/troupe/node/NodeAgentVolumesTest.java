@@ -42,6 +42,18 @@ class NodeAgentVolumesTest {
                 .put("name", "v")
                 .putObject("configMap")
                 .put("name", "settings");
+        pod.spec().withArray("volumes").addObject().put("name", "spare").putObject("emptyDir");
+        pod.spec()
+                .withArray("volumes")
+                .addObject()
+                .put("name", "tools")
+                .putObject("image")
+                .put("reference", "tools:1");
+        pod.spec()
+                .withArray("/containers/0/volumeMounts")
+                .addObject()
+                .put("name", "v")
+                .put("mountPath", "/v");
         agent.cluster.create(pod);
         agent.awaitPhase("web", "Running");
     }
@@ -49,6 +61,44 @@ class NodeAgentVolumesTest {
     @AfterEach
     void close() {
         agent.close();
+    }
+
+    private void debug(String container, String... volumes) {
+        agent.cluster.edit(AgentHarness.key("web"), tree -> {
+            ObjectNode added = tree.withArray("/spec/ephemeralContainers")
+                    .addObject()
+                    .put("name", container)
+                    .put("image", "debug:1");
+            for (String volume : volumes) {
+                added.withArray("volumeMounts").addObject().put("name", volume).put("mountPath", "/" + volume);
+            }
+        });
+    }
+
+    @Test
+    void aVolumeIsMountedOnlyWhenAContainerUsesIt() {
+        assertThat(agent.volumes.names).containsExactly("v");
+        debug("first", "spare");
+        await().until(() -> agent.runs("first"));
+        assertThat(agent.volumes.names).containsExactlyInAnyOrder("v", "spare");
+        debug("second", "tools");
+        await().until(() -> agent.runs("second"));
+        assertThat(agent.volumes.names).containsExactlyInAnyOrder("v", "spare", "tools");
+    }
+
+    @Test
+    void onlyTheEphemeralContainerWaitsForItsVolume() throws Exception {
+        agent.volumes.kind = VolumeManager.AttachLimitExceeded::new;
+        agent.volumes.failure = "no slot";
+        debug("first", "spare");
+        await().until(() -> agent.events.messages("FailedMount").contains("no slot"));
+        debug("second", "v");
+        await().until(() -> agent.runs("second"));
+        assertThat(agent.runs("first")).isFalse();
+        assertThat(agent.runs("main")).isTrue();
+
+        agent.volumes.failure = "";
+        agent.passTimeUntil(Duration.ofMinutes(2), Duration.ofSeconds(5), () -> agent.runs("first"));
     }
 
     @Test

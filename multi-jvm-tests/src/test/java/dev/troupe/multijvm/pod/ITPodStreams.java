@@ -262,6 +262,7 @@ class ITPodStreams {
             // The pod waits for its volume, long enough for the test to see it.
             workspace.apply(
                     SLEEPER.replace("terminationGracePeriodSeconds: 0", "terminationGracePeriodSeconds: 1") + """
+                            volumeMounts: [{name: late, mountPath: /late}]
                           volumes:
                           - {name: late, configMap: {name: late}}
                         """);

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param startFailures why a container could not be started, by container
  * @param verdicts the results of the probes, by instance id
  * @param volumes the state of the pod's volumes
+ * @param missingVolumes the names of volumes that ephemeral containers have come to use since the others were mounted
  * @param failures failed steps and when they may be retried, by {@link PodAction#failureKey}
  * @param stoppedSandboxes ids of the sandboxes whose stop has completed
  * @param terminatingSince when the end of the pod began; null while it is to run
@@ -34,6 +35,7 @@ public record PodWorkerState(
         Map<String, StartFailure> startFailures,
         Map<String, Verdict> verdicts,
         VolumeState volumes,
+        Set<String> missingVolumes,
         Map<String, Retry> failures,
         Set<String> stoppedSandboxes,
         @Nullable Instant terminatingSince,
@@ -52,6 +54,7 @@ public record PodWorkerState(
             Map.of(),
             Map.of(),
             VolumeState.NOT_MOUNTED,
+            Set.of(),
             Map.of(),
             Set.of(),
             null,

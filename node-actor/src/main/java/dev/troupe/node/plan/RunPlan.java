@@ -49,22 +49,31 @@ final class RunPlan {
 
     /** An image volume needs its image first. */
     private void mountVolumes() {
-        if (workerState.volumes() == PodWorkerState.VolumeState.MOUNTED) {
-            if (LocalStorage.isLimited(pod) && observed.anyRunning()) {
-                draft.add(new PodAction.CheckStorage());
-            }
-            if (hasChangingVolumes()) {
-                draft.add(new PodAction.UpdateVolumes());
-            }
-            return;
+        boolean isMounted = workerState.volumes() == PodWorkerState.VolumeState.MOUNTED;
+        if (isMounted && LocalStorage.isLimited(pod) && observed.anyRunning()) {
+            draft.add(new PodAction.CheckStorage());
         }
+        boolean isDue = workerState.volumes() == PodWorkerState.VolumeState.NOT_MOUNTED
+                || !workerState.missingVolumes().isEmpty();
+        if (isDue && ensureVolumeImages()) {
+            draft.add(new PodAction.MountVolumes()); // it also updates the mounted ones
+        } else if (isMounted && hasChangingVolumes()) {
+            draft.add(new PodAction.UpdateVolumes());
+        }
+    }
+
+    /** Whether the images of all volumes are there; the plan gets steps for the others. */
+    private boolean ensureVolumeImages() {
         boolean complete = true;
         for (Container volume : ImageVolumes.of(pod)) {
             complete &= image(volume, 0) != null;
         }
-        if (complete && workerState.volumes() == PodWorkerState.VolumeState.NOT_MOUNTED) {
-            draft.add(new PodAction.MountVolumes());
-        }
+        return complete;
+    }
+
+    private boolean hasVolumes(Container container) {
+        return workerState.volumes() == PodWorkerState.VolumeState.MOUNTED
+                && UsedVolumes.names(container).noneMatch(workerState.missingVolumes()::contains);
     }
 
     /** Objects change, tokens expire, and drivers may want to update their volumes. */
@@ -107,10 +116,7 @@ final class RunPlan {
             }
             int attempt = RestartBackOff.nextAttempt(pod, container, observed);
             String imageRef = image(container, attempt);
-            if (imageRef != null
-                    && sandbox.isPresent()
-                    && workerState.volumes() == PodWorkerState.VolumeState.MOUNTED
-                    && !starting) {
+            if (imageRef != null && sandbox.isPresent() && hasVolumes(container) && !starting) {
                 draft.add(new PodAction.StartContainer(
                         container.getName(),
                         attempt,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.node.plan.DesiredPodState;
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.plan.UsedVolumes;
 import dev.troupe.protocol.object.StoredObject;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
@@ -39,6 +40,7 @@ final class ApiPod {
         status = newer.status();
         pod = tracker.granted(
                 dependencies.resizes().decide(newer.pod()), dependencies.clock().instant());
+        tracker.uses(UsedVolumes.of(pod));
         events.about(newer.stored());
     }
 

@@ -10,6 +10,7 @@ import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.plan.UsedVolumes;
 import dev.troupe.node.plan.config.CollectorPaths;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.port.ContainerRuntime;
@@ -236,7 +237,8 @@ public final class StepRunner {
             case PodAction.StopSandbox stop ->
                 subject.events().warning("FailedKillPod", "error killing pod: " + message);
             case PodAction.MountVolumes _
-            when Failures.cause(failure) instanceof VolumeManager.AttachLimitExceeded -> {
+            when Failures.cause(failure) instanceof VolumeManager.AttachLimitExceeded
+                    && !subject.observed().anyRunning() -> {
                 String reason = "VolumeAttachmentLimitExceeded";
                 subject.events().warning(reason, message);
                 return new Outcome.Rejected(new PodWorkerState.Rejection(reason, message));
@@ -282,7 +284,7 @@ public final class StepRunner {
     }
 
     private Pod withRealVolumes(Subject subject) {
-        return new CollectorPaths(node.paths()).withRealVolumes(pod(subject));
+        return new CollectorPaths(node.paths()).withRealVolumes(UsedVolumes.only(pod(subject)));
     }
 
     private static Pod pod(Subject subject) {

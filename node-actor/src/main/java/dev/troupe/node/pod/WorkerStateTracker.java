@@ -16,6 +16,7 @@ import dev.troupe.node.plan.Resizing;
 import dev.troupe.protocol.time.BackOff;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,7 @@ final class WorkerStateTracker {
     private final Map<String, Retry> failures = new HashMap<>();
     private final Set<String> stoppedSandboxes = new HashSet<>();
     private Map<String, Path> mounted = Map.of();
+    private List<Volume> usedVolumes = List.of();
     private VolumeState volumes = VolumeState.NOT_MOUNTED;
     private @Nullable Instant terminatingSince;
     private PodWorkerState.@Nullable Rejection rejection;
@@ -87,6 +90,7 @@ final class WorkerStateTracker {
                 Map.copyOf(startFailures),
                 verdicts,
                 volumes,
+                missingVolumes(),
                 Map.copyOf(failures),
                 Set.copyOf(stoppedSandboxes),
                 terminatingSince,
@@ -97,6 +101,20 @@ final class WorkerStateTracker {
                 resizeFailure,
                 cleaned,
                 shutdown);
+    }
+
+    private Set<String> missingVolumes() {
+        return volumes == VolumeState.MOUNTED
+                ? usedVolumes.stream()
+                        .map(Volume::getName)
+                        .filter(name -> !mounted.containsKey(name))
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    /** Records which volumes the pod's containers use now. */
+    void uses(List<Volume> used) {
+        usedVolumes = used;
     }
 
     void begun(PodAction step) {

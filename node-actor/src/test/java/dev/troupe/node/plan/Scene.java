@@ -159,6 +159,7 @@ public final class Scene {
                 startFailures,
                 verdicts,
                 volumes,
+                Set.of(),
                 failures,
                 stoppedSandboxes,
                 terminatingSince,

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan.image;
 
 import dev.troupe.node.plan.PodWorkerState;
+import dev.troupe.node.plan.UsedVolumes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -18,7 +19,7 @@ public final class ImageVolumes {
     private ImageVolumes() {}
 
     public static List<Container> of(Pod pod) {
-        return pod.getSpec().getVolumes().stream()
+        return UsedVolumes.of(pod).stream()
                 .filter(volume -> volume.getImage() != null)
                 .map(ImageVolumes::asContainer)
                 .toList();
