@@ -142,6 +142,43 @@ final class KubernetesResponsesTest {
     }
 
     @Test
+    void theNewerGroupChangesOnlyTheSeriesAndTheMetadataOfAnEvent() throws Exception {
+        String path = "/apis/events.k8s.io/v1/namespaces/default/events/c";
+        String apply = path + "?fieldManager=test&force=true";
+        String merge = "application/merge-patch+json";
+        String event = json("""
+                {'apiVersion':'events.k8s.io/v1','kind':'Event','metadata':{'name':'c'},'type':'Normal','reason':'A',
+                 'eventTime':'2026-01-01T00:00:00.000001Z','action':'B','reportingController':'a','reportingInstance':'b'}""");
+        String odd = event.replace("Normal", "Odd");
+        assertThat(causes(body(server.put(path, odd), 422)))
+                .containsExactly("type: Invalid value: \"\": has invalid value: Odd");
+        body(server.patch(apply, "application/apply-patch+yaml", odd), 422);
+        body(server.put(path, event), 201);
+
+        body(server.put(path, event.replace("00:00:00.000001Z", "01:00:00.000001+01:00")), 200);
+        JsonNode refusal = body(server.put(path, odd), 422);
+        assertThat(refusal.path("message").asText())
+                .isEqualTo("Event.events.k8s.io \"c\" is invalid: type: Invalid value: \"Odd\": field is immutable");
+        body(server.patch(apply, "application/apply-patch+yaml", odd), 422);
+        body(server.put(path, event.replace("000001Z", "000002Z")), 422);
+        assertThat(causes(body(server.patch(path, merge, json("""
+                {'note':'n','deprecatedCount':2,'reportingController':'z','series':{'count':1}}""")), 422)))
+                .containsExactly(
+                        "series.count: Invalid value: \"\": should be at least 2",
+                        "series.lastObservedTime: Required value",
+                        "message: Invalid value: \"n\": field is immutable",
+                        "count: Invalid value: 2: field is immutable",
+                        "reportingController: Invalid value: \"z\": field is immutable");
+        body(
+                server.patch(
+                        path, merge, json("{'series':{'count':2,'lastObservedTime':'2026-01-01T00:00:01.000000Z'}}")),
+                200);
+
+        body(server.patch(CORE + "events/c", merge, json("{'message':'n','series':{'count':1}}")), 200);
+        body(server.patch(path, merge, json("{'metadata':{'labels':{'a':'b'}}}")), 200);
+    }
+
+    @Test
     void aScaleHasATable() throws Exception {
         String sets = "/apis/apps/v1/namespaces/default/replicasets";
         post(sets, """

@@ -328,9 +328,9 @@ final class ListTest {
                 .containsExactly("e1");
         assertThat(names(server.json(newer + "?fieldSelector=regarding.name!%3Dp")))
                 .isEmpty();
-        server.patch(newer + "/e1", "application/merge-patch+json", "{\"note\":\"changed\",\"deprecatedCount\":2}");
-        JsonNode patched = server.json(core + "/e1");
-        assertThat(patched.path("message").asText()).isEqualTo("changed");
-        assertThat(patched.path("count").asInt()).isEqualTo(2);
+        server.patch(core + "/e1", "application/merge-patch+json", "{\"message\":\"changed\",\"count\":2}");
+        JsonNode patched = server.json(newer + "/e1");
+        assertThat(patched.path("note").asText()).isEqualTo("changed");
+        assertThat(patched.path("deprecatedCount").asInt()).isEqualTo(2);
     }
 }

@@ -46,8 +46,9 @@ public record ApiRequest(
      * @throws ApiException 422
      */
     WriteOptions writeOptions(String optionsKind, boolean apply, Instant now) {
-        return WriteParameters.read(query, optionsKind, apply, caller, headers.userAgent(), now)
+        WriteOptions options = WriteParameters.read(query, optionsKind, apply, caller, headers.userAgent(), now)
                 .causedBy(origin);
+        return resource.group().equals(resource.kind().group()) ? options : options.through(resource.group());
     }
 
     /**

@@ -7,19 +7,16 @@ import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.api.Warnings;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.defaults.Defaults;
 import dev.troupe.api.validation.Validation;
-import dev.troupe.api.validation.core.EventValidation;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -75,20 +72,10 @@ public final class CreateVerb implements AnsweringVerb {
             refuseName(kind, object, name);
         }
         ResourceKey key = kind.key(request.info().namespace(), name);
-        return write(request, key, object, options);
+        return write(key, object, options);
     }
 
-    private CompletionStage<WriteResponse> write(
-            ApiRequest request, ResourceKey key, ObjectNode object, WriteOptions options) {
-        ServedResource resource = request.resource();
-        // The newer group of Events has stricter rules, and only this server knows through which group one comes.
-        if (key.resource().equals(Resources.EVENTS) && !resource.group().isEmpty()) {
-            List<FieldError> errors = new ArrayList<>(EventValidation.createdInEventsGroup(object));
-            if (!errors.isEmpty()) {
-                errors.addAll(0, Validation.create(resource.kind(), object));
-                throw ApiException.invalid(resource.group(), resource.kind().kind(), key.name(), errors);
-            }
-        }
+    private CompletionStage<WriteResponse> write(ResourceKey key, ObjectNode object, WriteOptions options) {
         return dependencies.objects().write(new WriteRequest.Create(key, object, options));
     }
 
@@ -113,7 +100,7 @@ public final class CreateVerb implements AnsweringVerb {
         String name = GeneratedNames.after(prefix, ThreadLocalRandom.current());
         Bodies.metadata(named).put("name", name);
         ResourceKey key = request.resource().key(request.info().namespace(), name);
-        return write(request, key, named, options).exceptionallyCompose(failure -> {
+        return write(key, named, options).exceptionallyCompose(failure -> {
             if (!isTaken(failure)) {
                 return CompletableFuture.failedFuture(failure);
             }

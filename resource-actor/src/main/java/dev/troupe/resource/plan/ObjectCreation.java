@@ -106,7 +106,7 @@ final class ObjectCreation {
     /** @param aboutSent warnings that the client gets even with a refusal */
     private void validate(ObjectNode object, WriteAttempt attempt, List<String> aboutSent) {
         try {
-            Preconditions.requireValid(kind, attempt.key(), format.create(object));
+            Preconditions.requireValid(kind, attempt, null, object, format.create(object));
         } catch (ApiException refusal) {
             throw refusal.withWarnings(aboutSent);
         }

@@ -93,7 +93,7 @@ final class ObjectUpdate {
         List<FieldError> errors = format.update(request.subresource(), old, next, toleratedErrors);
         countGeneration(old, next, request.subresource());
         if (!Drafts.awaitsAdmission(request.options())) {
-            Preconditions.requireValid(kind, request.key(), errors);
+            Preconditions.requireValid(kind, attempt, old, next, errors);
             Decision allocate = validateAndAllocate(old, next, attempt);
             if (allocate != null) {
                 return allocate;

@@ -1,11 +1,15 @@
 package dev.troupe.resource.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.validation.core.EventValidation;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +109,32 @@ final class Preconditions {
     static void requireValid(KindDefinition kind, ResourceKey key, List<FieldError> errors) {
         if (!errors.isEmpty()) {
             throw ApiException.invalid(kind.group(), kind.kind(), key.name(), errors);
+        }
+    }
+
+    /**
+     * Also applies the stricter rules for Events that come through {@code events.k8s.io}.
+     *
+     * @param old null for a new object
+     */
+    static void requireValid(
+            KindDefinition kind,
+            WriteAttempt attempt,
+            @Nullable ObjectNode old,
+            ObjectNode next,
+            List<FieldError> errors) {
+        String alias = attempt.options().alias();
+        if (alias == null || !attempt.key().resource().equals(Resources.EVENTS)) {
+            requireValid(kind, attempt.key(), errors);
+            return;
+        }
+        List<FieldError> all = new ArrayList<>(errors);
+        all.addAll(
+                old == null
+                        ? EventValidation.createdInEventsGroup(next)
+                        : EventValidation.updatedInEventsGroup(old, next));
+        if (!all.isEmpty()) {
+            throw ApiException.invalid(alias, kind.kind(), attempt.key().name(), all);
         }
     }
 

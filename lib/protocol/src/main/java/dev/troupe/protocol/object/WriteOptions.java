@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param admission what webhooks and policies have decided; null if none was asked
  * @param renewal the object before the write, if a webhook had to convert it to the version in which it is stored now
  * @param origin the API request behind the write; null if it is not known, and for most writes of Troupe's own parts
+ * @param alias the API group of the request if the kind is stored in another one, as with Events; else null
  */
 public record WriteOptions(
         UserInfo caller,
@@ -30,7 +31,8 @@ public record WriteOptions(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String noCreation,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Admission admission,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Renewal renewal,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RequestOrigin origin) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RequestOrigin origin,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String alias) {
 
     /** Options of a request before its admission. */
     public WriteOptions(
@@ -40,7 +42,7 @@ public record WriteOptions(
             boolean force,
             FieldValidation fieldValidation,
             Instant deadline) {
-        this(caller, dryRun, fieldManager, force, fieldValidation, deadline, null, null, null, null);
+        this(caller, dryRun, fieldManager, force, fieldValidation, deadline, null, null, null, null, null);
     }
 
     /**
@@ -52,7 +54,17 @@ public record WriteOptions(
     /** The same options for another caller. */
     public WriteOptions by(UserInfo other) {
         return new WriteOptions(
-                other, dryRun, fieldManager, force, fieldValidation, deadline, noCreation, admission, renewal, origin);
+                other,
+                dryRun,
+                fieldManager,
+                force,
+                fieldValidation,
+                deadline,
+                noCreation,
+                admission,
+                renewal,
+                origin,
+                alias);
     }
 
     /** The same options for a write that this request causes. */
@@ -69,7 +81,24 @@ public record WriteOptions(
                         noCreation,
                         admission,
                         renewal,
-                        request);
+                        request,
+                        alias);
+    }
+
+    /** The same options for a request through another API group than the kind's own. */
+    public WriteOptions through(String group) {
+        return new WriteOptions(
+                caller,
+                dryRun,
+                fieldManager,
+                force,
+                fieldValidation,
+                deadline,
+                noCreation,
+                admission,
+                renewal,
+                origin,
+                group);
     }
 
     /** Options for a part of Troupe with all rights, which is also the field manager. */
@@ -86,7 +115,17 @@ public record WriteOptions(
     /** The same options for a request that decides and answers, but persists nothing. */
     public WriteOptions asDryRun() {
         return new WriteOptions(
-                caller, true, fieldManager, force, fieldValidation, deadline, noCreation, admission, renewal, origin);
+                caller,
+                true,
+                fieldManager,
+                force,
+                fieldValidation,
+                deadline,
+                noCreation,
+                admission,
+                renewal,
+                origin,
+                alias);
     }
 
     /** The same options with an earlier deadline, if {@code other} is earlier. */
@@ -102,7 +141,8 @@ public record WriteOptions(
                         noCreation,
                         admission,
                         renewal,
-                        origin)
+                        origin,
+                        alias)
                 : this;
     }
 
@@ -118,7 +158,8 @@ public record WriteOptions(
                 noCreation,
                 decided,
                 renewal,
-                origin);
+                origin,
+                alias);
     }
 
     /** The same options after a webhook has converted the object, which took {@code elapsed} of the time. */
@@ -133,12 +174,13 @@ public record WriteOptions(
                 noCreation,
                 admission,
                 converted,
-                origin);
+                origin,
+                alias);
     }
 
     /** The same options for a server-side apply that may only change a present object. */
     public WriteOptions withoutCreation(String why) {
         return new WriteOptions(
-                caller, dryRun, fieldManager, force, fieldValidation, deadline, why, admission, renewal, origin);
+                caller, dryRun, fieldManager, force, fieldValidation, deadline, why, admission, renewal, origin, alias);
     }
 }

@@ -19,6 +19,20 @@ import java.util.List;
 public final class EventValidation implements KindValidation {
     private static final int NAME_MAX = 128;
     private static final int MESSAGE_MAX = 1024;
+    private static final List<String> IMMUTABLE = List.of(
+            "involvedObject",
+            "reason",
+            "message",
+            "source",
+            "firstTimestamp",
+            "lastTimestamp",
+            "count",
+            "type",
+            "eventTime",
+            "action",
+            "related",
+            "reportingComponent",
+            "reportingInstance");
 
     @Override
     public NameRule names() {
@@ -45,15 +59,7 @@ public final class EventValidation implements KindValidation {
         Errors errors = new Errors();
         String name = Fields.text(Fields.object(event, "metadata"), "name");
         errors.invalid(Path.METADATA.child("name"), name, Names.dnsSubdomain(name));
-        if (Fields.has(event, "series")) {
-            JsonNode series = Fields.object(event, "series");
-            if (Fields.number(series, "count") < 2) {
-                errors.invalid(Path.root("series").child("count"), "", "should be at least 2");
-            }
-            if (!Fields.has(series, "lastObservedTime")) {
-                errors.required(Path.root("series").child("lastObservedTime"));
-            }
-        }
+        series(event, errors);
         if (!Fields.has(event, "eventTime")) {
             errors.required(Path.root("eventTime"));
         }
@@ -67,6 +73,35 @@ public final class EventValidation implements KindValidation {
             }
         }
         return errors.toList();
+    }
+
+    /** As {@link #createdInEventsGroup}, for a change: only the metadata and the series can change. */
+    public static List<FieldError> updatedInEventsGroup(ObjectNode old, ObjectNode next) {
+        Errors errors = new Errors();
+        if (!old.path("series").equals(next.path("series"))) {
+            series(next, errors);
+        }
+        for (String field : IMMUTABLE) {
+            JsonNode value = next.path(field);
+            if (!value.equals(old.path(field)) && !(isZero(value) && isZero(old.path(field)))) {
+                // Kubernetes' message has the name from the newer group only for this field.
+                Path path = Path.root(field.equals("reportingComponent") ? "reportingController" : field);
+                errors.invalid(path, value, Errors.IMMUTABLE);
+            }
+        }
+        return errors.toList();
+    }
+
+    private static void series(ObjectNode event, Errors errors) {
+        if (Fields.has(event, "series")) {
+            JsonNode series = Fields.object(event, "series");
+            if (Fields.number(series, "count") < 2) {
+                errors.invalid(Path.root("series").child("count"), "", "should be at least 2");
+            }
+            if (!Fields.has(series, "lastObservedTime")) {
+                errors.required(Path.root("series").child("lastObservedTime"));
+            }
+        }
     }
 
     private static boolean isZero(JsonNode value) {
