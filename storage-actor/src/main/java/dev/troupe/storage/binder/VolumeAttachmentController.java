@@ -227,8 +227,8 @@ public final class VolumeAttachmentController implements Reconciler<String> {
 
     /**
      * Deletes the attachments of a volume whose CSIDriver now says that it needs none. Each one
-     * stays until its pods have started, because the driver may still expect it for their mounts. A disk that is attached and
-     * mounted stays too: its attacher would detach it under the file system.
+     * stays until its pods have started, because the driver may still expect it for their mounts. A mounted disk that an attacher
+     * has attached, or may be attaching, stays too: the attacher would detach it under the file system.
      */
     private CompletionStage<ReconcileResult> dropAttachments(String volume, List<User> users) {
         Set<String> starting =
@@ -236,11 +236,17 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         return ReconcileResult.all(use.attachments(volume).stream()
                 .filter(attachment -> !starting.contains(attachment.node()))
                 .filter(attachment -> !use.isReported(attachment)
-                        || !attachment.object().view().at("/status/attached").asBoolean())
+                        || isUntouched(attachment.object().view()))
                 .map(Attachment::object)
                 .filter(attachment -> !attachment.header().terminating())
-                .map(this::delete)
+                .map(attachment -> ReconcileResult.of(writer.deleteUnchanged(attachment)))
                 .toList());
+    }
+
+    /** An attacher adds its finalizer before it calls the driver. */
+    private static boolean isUntouched(JsonNode attachment) {
+        return !attachment.at("/status/attached").asBoolean()
+                && ObjectMetaView.of(attachment).finalizers().isEmpty();
     }
 
     private CompletionStage<ReconcileResult> delete(StoredObject attachment) {

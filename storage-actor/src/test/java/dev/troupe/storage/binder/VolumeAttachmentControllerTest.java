@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeAttachmentControllerTest {
     private static final String DRIVER = "disk.example.com";
@@ -132,24 +133,25 @@ class VolumeAttachmentControllerTest {
     void anAttachmentThatIsNoLongerRequiredGoesWhenItsPodRuns() {
         ResourceKey first = pod("first", "n1");
         awaitAttachments("n1");
-        cluster.edit(
-                attachment("n1"), tree -> tree.withArray("/metadata/finalizers").add("external-attacher/disk"));
         setInUse("n1", DISK);
         attachNothing();
         awaitRefusal("second", "node n1 has it");
         assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
 
         cluster.edit(first, tree -> Json.child(tree, "status").put("phase", "Running"));
-        await().until(() -> cluster.committed(Resources.VOLUME_ATTACHMENTS).stream()
-                .allMatch(left -> left.header().terminating()));
+        awaitAttachments();
         awaitHolder("n1");
     }
 
-    @Test
-    void aDiskThatIsAttachedAndMountedStaysWhenItsDriverNoLongerRequiresThat() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMountedDiskStaysWithItsAttacherWhenItsDriverNoLongerRequiresThat(boolean hasAnswered) {
         ResourceKey first = pod("first", "n1");
         awaitAttachments("n1");
-        cluster.edit(attachment("n1"), tree -> Json.child(tree, "status").put("attached", true));
+        cluster.edit(attachment("n1"), tree -> {
+            tree.withArray("/metadata/finalizers").add("external-attacher/disk");
+            Json.child(tree, "status").put("attached", hasAnswered);
+        });
         setInUse("n1", DISK);
         cluster.edit(first, tree -> Json.child(tree, "status").put("phase", "Running"));
 
@@ -157,6 +159,11 @@ class VolumeAttachmentControllerTest {
         awaitRefusal("second", "node n1 has it");
 
         assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
+
+        cluster.remove(first);
+        setInUse("n1");
+        await().until(() -> cluster.committed(Resources.VOLUME_ATTACHMENTS).stream()
+                .allMatch(left -> left.header().terminating()));
     }
 
     @Test
