@@ -22,16 +22,16 @@ LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
 OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
 SOFTWARE.
 */
-var n, t$1, u$1, i$1, f$2, o$2, e$1, l$1, c$1, a$2, h$1 = Symbol.for("pv"), p$1 = {}, y$1 = [], v$1 = /^m(i|n|o|s|text|space)$/, w$1 = Array.isArray, d$1 = y$1.slice, _$1 = Object.assign;
+var n, t$1, i$1, f$2, u$1, o$2, e$1, l$1, c$1, a$2, h$1 = Symbol.for("pv"), p$1 = {}, y$1 = [], v$1 = /^m(i|n|o|s|text|space)$/, w = Array.isArray, d$1 = y$1.slice, _$1 = Object.assign;
 function g$1(n) {
 	n && n.parentNode && n.remove();
 }
-function m$1(r, u, i, f, o) {
+function m$1(r, i, f, u, o) {
 	var e = {
 		type: r,
-		props: u,
-		key: i,
-		ref: f,
+		props: i,
+		key: f,
+		ref: u,
 		__k: null,
 		__: null,
 		__b: 0,
@@ -50,84 +50,79 @@ function M() {
 function $(n) {
 	return n.children;
 }
-function x(n, t) {
+function x$1(n, t) {
 	this.props = n, this.context = t, this.__g = 0;
 }
 function S(n, t) {
-	if (null == t) return n.__ && S(n.__, n.__i + 1);
-	for (var r; t < n.__k.length; t++) if ((r = n.__k[t]) && r.__e) return r.__e;
-	return "function" != typeof n.type || n.props.__P ? null : S(n);
+	if (null != t) {
+		for (var r; t < n.__k.length; t++) if ((r = n.__k[t]) && r.__e) return r.__e;
+		if ("function" != typeof n.type || n.props.__P) return null;
+	}
+	return n.__ && S(n.__, n.__i + 1);
 }
 function C$1(t) {
-	var r, u = t.__v, i = u.__e, f = [], o = [], e = t.__P;
-	e && ((r = _$1({ constructor: h$1 }, u)).__v = u.__v + 1, n.vnode && n.vnode(r), z$1(e, r, u, t.__n, e.namespaceURI, 32 & u.__u ? [i] : null, f, i || S(u), 32 & u.__u, o), r.__v = u.__v, r.__.__k[r.__i] = r, E$1(f, r, o), u.__ = u.__e = null, r.__e != i && j(r));
+	(8 & t.__g || (t.__g |= 8, i$1.push(t), u$1++)) && f$2 == n.debounceRendering || ((f$2 = n.debounceRendering) || queueMicrotask)(j);
 }
-function j(n) {
-	if ((n = n.__) && n.__c && !n.props.__P) return n.__e = null, n.__k.some(function(t) {
-		return t && (n.__e = t.__e);
-	}), j(n);
-}
-function L(t) {
-	(8 & t.__g || (t.__g |= 8, u$1.push(t), f$2++)) && i$1 == n.debounceRendering || ((i$1 = n.debounceRendering) || queueMicrotask)(H);
-}
-function H() {
+function j() {
 	try {
-		for (var n, t = 1; u$1.length;) u$1.length > t && u$1.sort(o$2), n = u$1.shift(), t = u$1.length, 8 & n.__g && C$1(n);
+		for (var t, r, e, l, c, a, s, p = 1; i$1.length;) if (n.__k && n.__k(), i$1.length > p && i$1.sort(o$2), t = i$1.shift(), p = i$1.length, t && 8 & t.__g && (c = t.__P) && (l = (r = t.__v).__e, a = [], s = [], (e = _$1({ constructor: h$1 }, r)).__v = r.__v + 1, n.vnode && n.vnode(e), N(c, e, r, t.__n, c.namespaceURI, 32 & r.__u ? [l] : null, a, l || S(r), 32 & r.__u, s), e.__v = r.__v, e.__.__k[e.__i] = e, B$1(a, e, s), r.__ = r.__e = null, e.__e != l)) for (; (e = e.__) && e.__c && !e.props.__P;) e.__e = null, e.__k.some(function(n) {
+			return n && (e.__e = n.__e);
+		});
 	} finally {
-		(f$2 = u$1.length) && (i$1 || queueMicrotask)(H);
+		(u$1 = i$1.length) && (f$2 || queueMicrotask)(j);
 	}
 }
-function I(n, t, r, u, i, f, o, e, l, c, a) {
-	var s, h, v, w, d, _, g = u.__k || y$1, k = t.length;
-	for (l = q(r, t, g, l, k), s = 0; s < k; s++) null != (v = r.__k[s]) && (h = ~v.__i && g[v.__i] || p$1, v.__i = s, _ = z$1(n, v, h, i, f, o, e, l, c, a), w = v.__e, (h.ref != v.ref || 8 & h.__u) && (h.ref && G$1(h.ref, null, v, h), v.ref && a.push(v.ref, v.__c || w, v)), d = d || w, 4 & v.__u ? (l = A$1(v, l, n, !h.__v), h.__e && (h.__e = null)) : "function" == typeof v.type && void 0 !== _ ? l = _ : w && (l = w.nextSibling), v.__u &= -21);
-	return r.__e = d, l;
+function L(n, t, r, i, f, u, o, e, l, c, a) {
+	var s, h, v, d, _, g, k, b = i.__k || y$1;
+	for (w(t) || (t = [t]), l = H(r, t, b, l, g = t.length), s = 0; s < g; s++) null != (v = r.__k[s]) && (h = ~v.__i && b[v.__i] || p$1, v.__i = s, k = N(n, v, h, f, u, o, e, l, c, a), d = v.__e, (h.ref != v.ref || 8 & h.__u) && (h.ref && E(h.ref, null, v, h), v.ref && a.push(v.ref, v.__c || d, v)), _ = _ || d, !(4 & v.__u) || v.__v && l && l == h.__e && "function" == typeof v.type ? "function" == typeof v.type && void 0 !== k ? l = k : d && (l = d.nextSibling) : l = I(v, l, n, !h.__v), h.__ && (h.__ = h.__e = null), v.__u &= -21);
+	return r.__e = _, l;
 }
-function q(n, t, r, u, i) {
-	var f, o, e, l, c, a, s, p, y, v = r.length, d = v, _ = 0, g = 0, k = n.__k = Array(i);
-	for (f = 0; f < i; f++) null != (o = t[f]) && "boolean" != typeof o && "function" != typeof o ? ("object" != typeof o || o.constructor === String ? o = k[f] = m$1(null, o) : w$1(o) ? o = k[f] = m$1($, { children: o }) : o.constructor === h$1 && o.__b ? o = k[f] = m$1(o.type, o.props, o.key, o.ref, o.__v) : k[f] = o, l = f + _, o.__ = n, o.__b = n.__b + 1, e = null, ~(c = o.__i = P(o, r, l, d)) && (d--, (e = r[c]) && (e.__u |= 2)), e && e.__v ? (o.__u |= 16, c == l - 1 ? _-- : c == l + 1 ? _++ : c != l && (c > l ? _-- : _++, g = 1)) : (~c || (i > v ? _-- : i < v && _++), "function" != typeof o.type && (o.__u |= 4))) : k[f] = null;
+function H(n, t, r, i, f) {
+	var u, o, e, l, c, a, s, p, y, v = r.length, d = v, _ = 0, g = 0, k = n.__k = Array(f);
+	for (u = 0; u < f; u++) null != (o = t[u]) && "boolean" != typeof o && "function" != typeof o ? ("object" != typeof o || o.constructor === String ? o = k[u] = m$1(null, o) : w(o) ? o = k[u] = m$1($, { children: o }) : o.constructor === h$1 && o.__b ? o = k[u] = m$1(o.type, o.props, o.key, o.ref, o.__v) : k[u] = o, l = u + _, o.__ = n, o.__b = n.__b + 1, e = null, ~(c = o.__i = A$1(o, r, l, d)) && (d--, (e = r[c]) && (e.__u |= 2)), e && e.__v ? (o.__u |= 16, c == l - 1 ? _-- : c == l + 1 ? _++ : c != l && (c > l ? _-- : _++, g = 1)) : (~c || (f > v ? _-- : f < v && _++), "function" != typeof o.type && (o.__u |= 4))) : k[u] = null;
 	if (g) {
-		for (a = [], s = [], f = 0; f < i; f++) if ((o = k[f]) && 16 & o.__u) {
+		for (a = [], s = [], u = 0; u < f; u++) if ((o = k[u]) && 16 & o.__u) {
 			for (_ = 0, p = a.length; _ < p;) a[y = _ + p >> 1] < o.__i ? _ = y + 1 : p = y;
-			a[_] = o.__i, s[f] = _ + 1;
+			a[_] = o.__i, s[u] = _ + 1;
 		}
-		for (_ = a.length; f--;) s[f] && (s[f] == _ ? _-- : k[f].__u |= 4);
+		for (_ = a.length; u--;) s[u] && (s[u] == _ ? _-- : k[u].__u |= 4);
 	}
-	if (d) for (f = 0; f < v; f++) !(e = r[f]) || 2 & e.__u || (e.__e == u && (u = S(e)), J(e, e));
-	return u;
+	if (d) for (u = 0; u < v; u++) !(e = r[u]) || 2 & e.__u || (e.__e == i && (i = S(e)), F$1(e, e));
+	return i;
 }
-function A$1(n, t, r, u) {
-	var i, f, o, e;
+function I(n, t, r, i) {
+	var f, u, o, e, l;
 	if ("function" == typeof n.type) {
 		if (n.props.__P) return t;
-		if (i = n.__k) for (f = 0; f < i.length; f++) i[f] && (i[f].__ = n, t = A$1(i[f], t, r, !1));
+		if (f = n.__k) for (u = 0; u < f.length; u++) (o = f[u]) && (o.__ = n, t = I(o, t, r, !1));
 		return t;
 	}
-	for (t && !t.parentNode && (t = S(n)) && !t.parentNode && (t = null), o = n.__e, e = t; e && 8 == e.nodeType;) e = e.nextSibling;
-	for (o != e && (!u && r.moveBefore && o.parentNode ? r.moveBefore(o, t) : r.insertBefore(o, t || null)), t = o; (t = t && t.nextSibling) && 8 == t.nodeType && !t.data.startsWith("$s"););
+	for (t && !t.parentNode && (t = S(n)) && !t.parentNode && (t = null), e = n.__e, l = t; l && 8 == l.nodeType;) l = l.nextSibling;
+	for (e != l && (!i && r.moveBefore && e.parentNode ? r.moveBefore(e, t) : r.insertBefore(e, t || null)), t = e; (t = t && t.nextSibling) && 8 == t.nodeType && !t.data.startsWith("$s"););
 	return t;
 }
-function P(n, t, r, u) {
-	var i, f = n.key, o = n.type, e = t[r], l = e && !(2 & e.__u);
-	if (null === e && null == f || l && f == e.key && o == e.type) return r;
-	if (u > (l ? 1 : 0)) {
-		for (i = r - 1; i >= 0; i--) if ((e = t[i]) && !(2 & e.__u) && f == e.key && o == e.type) return i;
-		for (i = r + 1; i < t.length; i++) if ((e = t[i]) && !(2 & e.__u) && f == e.key && o == e.type) return i;
+function A$1(n, t, r, i) {
+	var f, u = n.key, o = n.type, e = t[r], l = e && !(2 & e.__u);
+	if (null === e && null == u || l && u == e.key && o == e.type) return r;
+	if (i > (l ? 1 : 0)) {
+		for (f = r - 1; f >= 0; f--) if ((e = t[f]) && !(2 & e.__u) && u == e.key && o == e.type) return f;
+		for (f = r + 1; f < t.length; f++) if ((e = t[f]) && !(2 & e.__u) && u == e.key && o == e.type) return f;
 	}
 	return -1;
 }
-function T$1(n, t, r) {
+function O$1(n, t, r) {
 	r ??= "", "-" == t[0] ? n.setProperty(t, r) : n[t] = r;
 }
-function N(n, t, r, u, i) {
-	var f, o;
+function P$1(n, t, r, i, f) {
+	var u, o;
 	if ("style" == t) if ("string" == typeof r) n.style.cssText = r;
 	else {
-		if ("string" == typeof u && (n.style.cssText = u = ""), u) for (t in u) r && t in r || T$1(n.style, t);
-		if (r) for (t in r) u && r[t] == u[t] || T$1(n.style, t, r[t]);
+		if ("string" == typeof i && (n.style.cssText = i = ""), i) for (t in i) r && t in r || O$1(n.style, t);
+		if (r) for (t in r) i && r[t] === i[t] || O$1(n.style, t, r[t]);
 	}
-	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), "function" != typeof u && (u = null), (n.__e || (n.__e = {}))[t] = r, r && u || (o = a$2[t] || (a$2[t] = V(t)), (n.__a || (n.__a = {}))[t] = c$1, f = t != (t = t.replace(l$1, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, f) : n.removeEventListener(t, o, f));
+	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$2[t] || (a$2[t] = T(t)), (n.__a || (n.__a = {}))[t] = c$1, u = t != (t = t.replace(l$1, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
 	else {
-		if ("http://www.w3.org/2000/svg" == i) t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
+		if ("http://www.w3.org/2000/svg" == f) t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if ("width" != t && "height" != t && "href" != t && "list" != t && "form" != t && "tabIndex" != t && "download" != t && "rowSpan" != t && "colSpan" != t && "role" != t && "popover" != t && t in n) try {
 			n[t] = null == r ? "" : r;
 			return;
@@ -136,65 +131,67 @@ function N(n, t, r, u, i) {
 		null == r || !1 === r && "-" != t[4] ? n.removeAttribute(t) : n.setAttribute(t, "popover" == t && 1 == r ? "" : r);
 	}
 }
-function V(t) {
+function T(t) {
 	return function(r) {
-		var u = this.__e;
-		if (u) {
-			if (u = u[t], null == r[e$1]) r[e$1] = c$1++;
+		var i = this.__e;
+		if (i) {
+			if (i = i[t], null == r[e$1]) r[e$1] = c$1++;
 			else if (r[e$1] < this.__a[t]) return;
-			return u(n.event ? n.event(r) : r);
+			return i(n.event ? n.event(r) : r);
 		}
 	};
 }
-function z$1(t, r, u, i, f, o, e, l, c, a) {
-	var s, p, v, d, k, b, m, M, C, j, L, H, q, A, O, P, T, N, V = r.type;
+function N(t, r, i, f, u, o, e, l, c, a) {
+	var s, p, v, w, d, k, b, m, M, C, j, H, I, q, A, O, P, T, N = r.type;
 	if (r.constructor !== h$1) return null;
-	128 & u.__u && (c = 32 & u.__u, s = u.__c.__z) && (r.__u |= c, p = o = [], 8 == s.nodeType ? l = B$1(s, o) : o.push(s), l = o[0] || l), (s = n.__b) && s(r);
-	n: if ("function" == typeof V) {
+	128 & i.__u && (c = 32 & i.__u, s = i.__c.__z) && (r.__u |= c, p = o = [], 8 == s.nodeType ? l = V(s, o) : o.push(s), l = o[0] || l), (s = n.__b) && s(r);
+	n: if ("function" == typeof N) {
 		v = e.length;
 		try {
-			if (M = r.props, C = (s = V.prototype) && s.render, j = (s = V.contextType) && i[s.__c], L = s ? j ? j.props.value : s.__ : i, (d = u.__c) ? (r.__c = d, 2 & d.__g && (d.__g |= 1)) : (C ? r.__c = d = new V(M, L) : (r.__c = d = new x(M, L), d.constructor = V, d.render = K), j && j.sub(d), d.state || (d.state = {}), d.__n = i, d.__g |= 8, d.__h = [], d.__k = []), C && (d.__s || (d.__s = d.state), V.getDerivedStateFromProps && (d.__s == d.state && (d.__s = _$1({}, d.__s)), _$1(d.__s, V.getDerivedStateFromProps(M, d.__s)))), k = d.props, b = d.state, d.__v = r, u.__c) {
-				if (M !== k && C && !V.getDerivedStateFromProps && d.componentWillReceiveProps && d.componentWillReceiveProps(M, L), r.__v == u.__v && !(8 & d.__g) || !(4 & d.__g) && d.shouldComponentUpdate && !1 === d.shouldComponentUpdate(M, d.__s, L)) {
-					r.__v != u.__v && (d.props = M, d.state = d.__s, d.__g &= -9), r.__e = u.__e, r.__k = u.__k, r.__k.some(function(n) {
+			if (m = r.props, M = (s = N.prototype) && s.render, C = (s = N.contextType) && f[s.__c], j = s ? C ? C.props.value : s.__ : f, (w = i.__c) ? (r.__c = w, 2 & w.__g && (w.__g |= 1)) : (M ? r.__c = w = new N(m, j) : (r.__c = w = new x$1(m, j), w.constructor = N, w.render = G), C && C.sub(w), w.state || (w.state = {}), w.__n = f, w.__g |= 8, w.__h = [], w.__k = []), M && (w.__s || (w.__s = w.state), N.getDerivedStateFromProps && (w.__s == w.state && (w.__s = _$1({}, w.__s)), _$1(w.__s, N.getDerivedStateFromProps(m, w.__s)))), d = w.props, k = w.state, w.__v = r, i.__c) {
+				if (m !== d && M && !N.getDerivedStateFromProps && w.componentWillReceiveProps && w.componentWillReceiveProps(m, j), r.__v == i.__v && !(8 & w.__g) || !(4 & w.__g) && w.shouldComponentUpdate && !1 === w.shouldComponentUpdate(m, w.__s, j)) {
+					r.__v != i.__v && (w.props = m, w.state = w.__s, w.__g &= -9), r.__e = i.__e, r.__k = i.__k, r.__k.some(function(n) {
 						n && (n.__ = r);
-					}), y$1.push.apply(d.__h, d.__k), d.__k = [], d.__h.length && e.push(d), l = S(u);
+					}), y$1.push.apply(w.__h, w.__k), w.__k = [], w.__h.length && e.push(w), l = S(i);
 					break n;
 				}
-				d.componentWillUpdate && d.componentWillUpdate(M, d.__s, L), C && d.componentDidUpdate && d.__h.push(function() {
-					d.componentDidUpdate(k, b, m);
+				w.componentWillUpdate && w.componentWillUpdate(m, w.__s, j), M && w.componentDidUpdate && w.__h.push(function() {
+					w.componentDidUpdate(d, k, b);
 				});
-			} else C && !V.getDerivedStateFromProps && d.componentWillMount && d.componentWillMount(), C && d.componentDidMount && d.__h.push(d.componentDidMount);
-			d.context = L, d.props = M, d.__P = t, d.__g &= -5, H = n.__r, q = C ? 25 : 0;
+			} else M && !N.getDerivedStateFromProps && w.componentWillMount && w.componentWillMount(), M && w.componentDidMount && w.__h.push(w.componentDidMount);
+			w.context = j, w.props = m, w.__P = t, w.__g &= -5, H = n.__r, I = M ? 1 : 25;
 			do
-				d.__g &= -9, H && H(r), s = d.render(d.props, d.state = d.__s, d.context);
-			while (8 & d.__g && ++q < 25);
-			C && (y$1.push.apply(d.__h, d.__k), d.__k = []), d.state = d.__s, d.getChildContext && (i = _$1({}, i, d.getChildContext())), C && u.__c && d.getSnapshotBeforeUpdate && (m = d.getSnapshotBeforeUpdate(k, b)), A = s && s.type === $ && null == s.key ? s.props.children : s, M.__P && (s = l, f = (t = M.__P).namespaceURI, c = o = null, u.props && u.props.__P != t && (u.__k.some(function(n) {
-				n && J(n, n);
-			}), u.__k = null), l = u.__k ? S(u, 0) : null), l = I(t, w$1(A) ? A : [A], r, u, i, f, o, e, l, c, a), M.__P && (r.__e = null, l = s), r.__u &= -161, p && p.some(g$1), d.__h.length && e.push(d), 1 & d.__g && (d.__g &= -4);
+				w.__g &= -9, H && H(r), s = w.render(w.props, w.state = w.__s, w.context);
+			while (8 & w.__g && --I);
+			M && (y$1.push.apply(w.__h, w.__k), w.__k = []), w.state = w.__s, w.getChildContext && (f = _$1({}, f, w.getChildContext())), M && i.__c && w.getSnapshotBeforeUpdate && (b = w.getSnapshotBeforeUpdate(d, k)), q = s && s.type === $ && null == s.key ? s.props.children : s, m.__P && (s = l, u = (t = m.__P).namespaceURI, c = o = null, i.props && i.props.__P != t && (i.__k.some(function(n) {
+				n && F$1(n, n);
+			}), i.__k = null), l = i.__k && S(i, 0)), l = L(t, q, r, i, f, u, o, e, l, c, a), m.__P && (r.__e = null, l = s), r.__u &= -161, p && p.some(g$1), w.__h.length && e.push(w), 1 & w.__g && (w.__g &= -4);
 		} catch (t) {
 			if (e.length = v, r.__v = null, c || o) if (t && t.then) {
 				if (r.__u |= 128 | c, o) {
-					for (~(T = o.indexOf(l || void 0)) || (T = o.length); (N = o[T - 1]) && 8 == N.nodeType;) T--;
-					for (; T < o.length; T++) if (N = o[T]) if (o[T] = null, O) {
-						if (N == P) break;
+					for (~(P = o.indexOf(l || void 0)) || (P = o.length); (T = o[P - 1]) && 8 == T.nodeType;) P--;
+					for (; P < o.length; P++) if (T = o[P]) if (o[P] = null, A) {
+						if (T == O) break;
 					} else {
-						if (8 != N.nodeType) break;
-						N.data.startsWith("$s") && (P = B$1(O = N));
+						if (8 != T.nodeType) break;
+						T.data.startsWith("$s") && (O = V(A = T));
 					}
 				}
-				if (!O) {
+				if (!A) {
 					for (; l && 8 == l.nodeType && l.nextSibling;) l = l.nextSibling;
-					O = l;
+					A = l;
 				}
-				(s = B$1(O = r.__c.__z || (r.__c.__z = O))) ? (r.__e = O, l = s) : r.__e = l, l = l && l.nextSibling;
+				(s = V(A = r.__c.__z || (r.__c.__z = A))) ? (r.__e = A, l = s) : r.__e = l, l = l && l.nextSibling;
 			} else o && o.some(g$1);
-			else r.__e = u.__e;
-			r.__k || (r.__k = u.__k || []), t && t.then || D$1(r), n.__e(t, r, u);
+			else r.__e = i.__e;
+			r.__k || (r.__k = i.__k || []), r.__k.some(function(n) {
+				n && (n.__ = r);
+			}), t && t.then || z$1(r), (s = i.__c) && s.__v != r && ((r.__c = s).__v = r), n.__e(t, r, i);
 		}
-	} else l = r.__e = F$1(u.__e, r, u, i, f, o, e, c, a, t);
+	} else l = r.__e = D$1(i.__e, r, i, f, u, o, e, c, a, t);
 	return (s = n.diffed) && s(r), l;
 }
-function B$1(n, t) {
+function V(n, t) {
 	if (n && 8 == n.nodeType && n.data.startsWith("$s")) for (var r = 1; n = n.nextSibling;) {
 		if (8 == n.nodeType) {
 			if (n.data.startsWith("$s")) r++;
@@ -203,11 +200,11 @@ function B$1(n, t) {
 		t && t.push(n);
 	}
 }
-function D$1(n) {
-	n && (n.__c && (n.__c.__g |= 4), n.__k && n.__k.some(D$1));
+function z$1(n) {
+	n && (n.__c && (n.__c.__g |= 4), n.__k && n.__k.some(z$1));
 }
-function E$1(t, r, u) {
-	for (var i = 0; i < u.length;) G$1(u[i++], u[i++], u[i++]);
+function B$1(t, r, i) {
+	for (var f = 0; f < i.length;) E(i[f++], i[f++], i[f++]);
 	n.__c && n.__c(r, t), t.some(function(r) {
 		try {
 			t = r.__h, r.__h = [], t.some(function(n) {
@@ -218,177 +215,176 @@ function E$1(t, r, u) {
 		}
 	});
 }
-function F$1(t, r, u, i, f, o, e, l, c, a) {
-	var s, h, y, _, k, b, m, M, $ = u.props || p$1, x = r.props, C = r.type;
-	if ("svg" == C ? f = "http://www.w3.org/2000/svg" : "math" == C ? f = "http://www.w3.org/1998/Math/MathML" : f || (f = "http://www.w3.org/1999/xhtml"), o) {
-		for (s = 0; s < o.length; s++) if ((k = o[s]) && (C ? k.localName == C : 3 == k.nodeType)) {
-			t = k, o[s] = null;
+function D$1(t, r, i, f, u, o, e, l, c, a) {
+	var s, h, y, w, _, k, b, m, M = i.props || p$1, $ = r.props, x = r.type;
+	if ("svg" == x ? u = "http://www.w3.org/2000/svg" : "math" == x ? u = "http://www.w3.org/1998/Math/MathML" : u || (u = "http://www.w3.org/1999/xhtml"), o) {
+		for (s = 0; s < o.length; s++) if ((_ = o[s]) && (x ? _.localName == x : 3 == _.nodeType)) {
+			t = _, o[s] = null;
 			break;
 		}
 	}
 	if (!t) {
-		if (M = a.ownerDocument || document, !C) return M.createTextNode(x);
-		t = M.createElementNS(f, C, x.is ? x : a), l && (n.__m && n.__m(r, o), l = !1), o = null;
+		if (m = a.ownerDocument || document, !x) return m.createTextNode($);
+		t = m.createElementNS(u, x, $.is ? $ : a), l && (n.__m && n.__m(r, o), l = !1), o = null;
 	}
-	if (C) {
-		if (a = "template" == C && t.content || t, o = "textarea" == C && null != x.defaultValue ? null : o && d$1.call(a.childNodes), !l && o) for ($ = {}, s = 0; s < t.attributes.length; s++) $[(k = t.attributes[s]).name] = k.value;
-		for (s in $) k = $[s], "dangerouslySetInnerHTML" == s ? y = k : "children" == s || s in x || "value" == s && "defaultValue" in x || "checked" == s && "defaultChecked" in x || N(t, s, null, k, f);
-		for (s in x) k = x[s], "children" == s ? _ = k : "dangerouslySetInnerHTML" == s ? h = k : "value" == s ? b = k : "checked" == s ? m = k : l && "function" != typeof k || $[s] === k || N(t, s, k, $[s], f);
-		h ? (l || y && (h.__html == y.__html || h.__html == t.innerHTML) || (t.innerHTML = h.__html), r.__k = []) : (y && (t.textContent = ""), ("foreignObject" == C || "http://www.w3.org/1998/Math/MathML" == f && v$1.test(C)) && (f = "http://www.w3.org/1999/xhtml"), I(a, w$1(_) ? _ : [_], r, u, i, f, o, e, o ? o[0] : u.__k && S(u, 0), l, c), o && o.some(g$1)), l && "textarea" != C || (s = "value", "progress" == C && null == b ? t.removeAttribute(s) : null == b || b === t[s] && ("progress" != C || b) || N(t, s, b, $[s], f), s = "checked", null != m && m != t[s] && N(t, s, m, $[s], f));
-	} else $ === x || l && t.data == x || (t.data = x);
+	if (x) {
+		if (a = "template" == x && t.content || t, o = "textarea" == x && null != $.defaultValue ? null : o && d$1.call(a.childNodes), !l && o) for (M = {}, s = 0; s < t.attributes.length; s++) M[(_ = t.attributes[s]).name] = _.value;
+		for (s in M) _ = M[s], "dangerouslySetInnerHTML" == s ? y = _ : "children" == s || s in $ || "value" == s && "defaultValue" in $ || "checked" == s && "defaultChecked" in $ || P$1(t, s, null, _, u);
+		for (s in $) _ = $[s], "children" == s ? w = _ : "dangerouslySetInnerHTML" == s ? h = _ : "value" == s ? k = _ : "checked" == s ? b = _ : l && "function" != typeof _ || M[s] === _ || P$1(t, s, _, M[s], u);
+		h ? (l || y && (h.__html == y.__html || h.__html == t.innerHTML) || (t.innerHTML = h.__html), r.__k = []) : (y && (t.textContent = ""), ("foreignObject" == x || "http://www.w3.org/1998/Math/MathML" == u && v$1.test(x)) && (u = "http://www.w3.org/1999/xhtml"), L(a, w, r, i, f, u, o, e, o ? o[0] : i.__k && S(i, 0), l, c), o && o.some(g$1)), l && "textarea" != x || (s = "value", "progress" == x && null == k ? t.removeAttribute(s) : null == k || k === t[s] && ("progress" != x || k) || P$1(t, s, k, M[s], u), s = "checked", null != b && b != t[s] && P$1(t, s, b, M[s], u));
+	} else M === $ || l && t.data == $ || (t.data = $);
 	return t;
 }
-function G$1(t, r, u, i) {
+function E(t, r, i, f) {
 	try {
-		"function" == typeof t ? r ? r.__x = t(r) || 1 : i && (i = i.__c || i.__e) && (r = i.__x) && (i.__x = null, "function" == typeof r ? r() : t(null)) : t.current = r;
+		"function" == typeof t ? r ? r.__x = t(r) || 1 : f && (f = f.__c || f.__e) && (r = f.__x) && (f.__x = null, "function" == typeof r ? r() : t(null)) : t.current = r;
 	} catch (t) {
-		n.__e(t, u);
+		n.__e(t, i);
 	}
 }
-function J(t, r, u) {
-	var i, f, o, e;
-	if (n.unmount && n.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || G$1(i, null, r, t), i = t.__c) {
-		if (i.componentWillUnmount) try {
-			i.componentWillUnmount();
+function F$1(t, r, i) {
+	var f, u, o, e;
+	if (n.unmount && n.unmount(t), !(f = t.ref) || f.current && f.current != t.__e || E(f, null, r, t), f = t.__c) {
+		if (f.componentWillUnmount) try {
+			f.componentWillUnmount();
 		} catch (t) {
 			n.__e(t, r);
 		}
-		i.__P = i.__n = null;
+		f.__P = f.__n = null;
 	}
-	if (i = t.__k) for (e = 0; e < i.length; e++) i[e] && J(i[e], r, "function" != typeof t.type || u && !t.props.__P);
-	!u && (i = t.__c) && (i = i.__z) && (f = B$1(i, o = [])) && (i == t.__e && o.some(g$1), g$1(f), g$1(i)), u || g$1(t.__e), t.__e = t.__c = t.__ = null;
+	if (f = t.__k) for (e = 0; e < f.length; e++) f[e] && F$1(f[e], r, "function" != typeof t.type || i && !t.props.__P);
+	i || ((f = t.__c) && (f = f.__z) && (u = V(f, o = [])) && (f == t.__e && o.some(g$1), g$1(u), g$1(f)), g$1(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function K(n, t, r) {
+function G(n, t, r) {
 	return this.constructor(n, r);
 }
-function Q(t, r) {
-	var u, i, f, o;
-	n.__ && n.__(t, r), 9 == r.nodeType && (r = r.documentElement), i = (u = t && 32 & t.__u) ? null : r.__k, r.__k = m$1($, { children: [t] }), f = [], o = [], z$1(r, r.__k, i || p$1, p$1, r.namespaceURI, i ? null : r.firstChild ? d$1.call(r.childNodes) : null, f, i ? i.__e : r.firstChild, u, o), E$1(f, r.__k, o), r.__k.props.children = null;
+function J(t, r) {
+	var i, f, u, o;
+	n.__ && n.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$1($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$1, p$1, r.namespaceURI, f ? null : r.firstChild ? d$1.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
 }
-n = { __e: function(n, t, r, u) {
-	for (var i, o, e; t = t.__;) if ((i = t.__c) && !(1 & i.__g)) {
-		i.__g |= 4;
+n = { __e: function(n, t, r, i) {
+	for (var f, o, e; t = t.__;) if ((f = t.__c) && (t = f.__v) && !(1 & f.__g)) {
+		f.__g |= 4;
 		try {
-			if ((e = (o = i.constructor) && o.getDerivedStateFromError) && i.setState(o.getDerivedStateFromError(n)), i.componentDidCatch && (i.componentDidCatch(n, u || {}), e = 1), e && 8 & i.__g) return void (i.__g |= 2);
+			if ((e = (o = f.constructor) && o.getDerivedStateFromError) && f.setState(o.getDerivedStateFromError(n)), f.componentDidCatch && (f.componentDidCatch(n, i || {}), e = 1), e && 8 & f.__g) return void (f.__g |= 2);
 		} catch (t) {
 			n = t;
 		}
 	}
-	throw f$2 = 0, n;
-} }, t$1 = 0, x.prototype.setState = function(n, t) {
+	throw u$1 = 0, n;
+} }, t$1 = 0, x$1.prototype.setState = function(n, t) {
 	var r = this.__s;
-	r && r != this.state || (r = this.__s = _$1({}, this.state)), "function" == typeof n && (n = n(_$1({}, r), this.props)), n && (_$1(r, n), this.__v && (t && this.__k.push(t), L(this)));
-}, x.prototype.forceUpdate = function(n) {
-	this.__v && (this.__g |= 4, n && this.__h.push(n), L(this));
-}, x.prototype.render = $, u$1 = [], f$2 = 0, o$2 = function(n, t) {
+	r && r != this.state || (r = this.__s = _$1({}, this.state)), "function" == typeof n && (n = n(_$1({}, r), this.props)), n && (_$1(r, n), this.__v && (t && this.__k.push(t), C$1(this)));
+}, x$1.prototype.forceUpdate = function(n) {
+	this.__v && (this.__g |= 4, n && this.__h.push(n), C$1(this));
+}, x$1.prototype.render = $, i$1 = [], u$1 = 0, o$2 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
 }, e$1 = Symbol(), l$1 = /(PointerCapture)$|Capture$/i, c$1 = 0, a$2 = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var t, r, u, i, o$1 = Object.is, f$1 = 0, c = [], e = [], a$1 = n, v = a$1.__b, l = a$1.__r, m = a$1.diffed, h = a$1.__c, s = a$1.unmount, p = a$1.__;
-function y(n, t) {
-	a$1.__h && a$1.__h(r, n, f$1 || t), f$1 = 0;
-	var u = r.__H || (r.__H = {
+var t, r, u, o$1 = Object.is, i = 0, f$1 = [], c = [], e = n, a$1 = e.__r, v = e.diffed, l = e.__c, h = e.unmount;
+function m(n) {
+	var u = t++;
+	e.__h && e.__h(r, u, i || n), i = 0;
+	var o = r.__H || (r.__H = {
 		__: [],
 		__h: []
 	});
-	return n >= u.__.length && u.__.push({}), u.__[n];
+	return o.__[u] || (o.__[u] = {});
 }
-function d(n) {
-	return f$1 = 1, _(G, n);
+function s(n) {
+	return i = 1, p(D, n);
 }
-function _(n, u, i) {
-	var f = y(t++, 2);
-	if (f.t = n, !f.__c && (f.__ = [i ? i(u) : G(void 0, u), function(n) {
+function p(n, t, u) {
+	var i, f = m(2);
+	return f.t = n, f.__c || (f.__ = [u ? u(t) : D(void 0, t), function(n) {
 		var t = (f.__N || f.__)[0], r = f.t(t, n);
 		o$1(t, r) || (f.__N = [r, f.__[1]], f.__c.setState({}));
-	}], f.__c = r, !r.__f)) {
-		r.__f = !0;
-		var c = r.shouldComponentUpdate;
-		r.shouldComponentUpdate = function(n, t, r) {
-			var u = this.__H;
-			if (!u) return !0;
-			var i = !1, f = this.props != n;
-			if (u.__.some(function(n) {
-				n.__N && (i = !0, o$1(n.__[0], n.__N[0]) || (f = !0));
-			}), c) {
-				var e = c.call(this, n, t, r);
-				return i ? e || f : e;
-			}
-			return !i || f;
-		};
-	}
-	return f.__;
+	}], f.__c = r, r.__f || (r.__f = !0, r.shouldComponentUpdate = (i = r.shouldComponentUpdate, function(n, t, r) {
+		var u = this.__H;
+		if (!u) return !0;
+		var f = !1, c = this.props != n;
+		if (u.__.some(function(n) {
+			n.__N && (f = !0, o$1(n.__[0], n.__N[0]) || (c = !0));
+		}), i) {
+			var e = i.call(this, n, t, r);
+			return f ? e || c : e;
+		}
+		return !f || c;
+	}))), f.__;
 }
-function A(n, u) {
-	var i = y(t++, 3);
-	!a$1.__s && E(i.__H, u) && (i.__P = !0, i.__ = n, i.u = u, r.__H.__h.push(i));
+function y(n, t) {
+	var u = m(3);
+	!e.__s && C(u.__H, t) && (u.__P = !0, u.__ = n, u.u = t, r.__H.__h.push(u));
 }
-function F(n, u) {
-	var i = y(t++, 4);
-	!a$1.__s && E(i.__H, u) && (i.__P = !1, i.__ = n, i.u = u, r.__h.push(i));
+function d(n, t) {
+	var u = m(4);
+	!e.__s && C(u.__H, t) && (u.__P = !1, u.__ = n, u.u = t, r.__h.push(u));
 }
-function T(n) {
-	return f$1 = 5, w(function() {
+function _(n) {
+	return i = 5, A(function() {
 		return { current: n };
 	}, []);
 }
-function w(n, r) {
-	var u = y(t++, 7);
-	return E(u.__H, r) && (u.__ = n(), u.__H = r), u.__;
+function A(n, t) {
+	var r = m(7);
+	return C(r.__H, t) && (r.__ = n(), r.__H = t), r.__;
 }
-function b(n, t) {
-	return f$1 = 8, w(function() {
+function F(n, t) {
+	return i = 8, A(function() {
 		return n;
 	}, t);
 }
-function g() {
-	var n;
-	do {
-		for (; n = e.shift();) try {
-			C(n);
-		} catch (t) {
-			a$1.__e(t, { __: (n = n.__P) && n.__v });
+function x(n) {
+	for (var t, r = [], u = function() {
+		try {
+			z(t);
+		} catch (u) {
+			n ? e.__e(u, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+				throw u;
+			}, r.push(t));
 		}
-		for (; n = c.shift();) {
+	}; t = c.shift();) u();
+	c = r;
+}
+function O() {
+	var n;
+	do
+		for (x(1); n = f$1.shift();) {
 			var t = n.__H;
 			if (n.__P && t) try {
-				t.__h.some(C), t.__h.some(D), t.__h = [];
+				t.__h.some(z), t.__h.some(B), t.__h = [];
 			} catch (r) {
-				t.__h = [], a$1.__e(r, n.__v);
+				t.__h = [], e.__e(r, n.__v);
 			}
 		}
-	} while (e.length);
+	while (c.length);
 }
-a$1.__b = function(n) {
-	r = null, v && v(n);
-}, a$1.__ = function(n, t) {
-	n && t.__k && t.__k.__m && (n.__m = t.__k.__m), p && p(n, t);
-}, a$1.__r = function(n) {
-	l && l(n), t = 0;
-	var i = (r = n.__c).__H;
-	i && (u == r ? r.__h = [] : (i.__h.some(C), i.__h.some(D), t = 0), i.__h = [], i.__.some(function(n) {
+e.__k = x, e.__r = function(n) {
+	a$1 && a$1(n);
+	var u = n.__c, o = u.__H;
+	o && (r == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), u = r;
-}, a$1.diffed = function(n) {
-	m && m(n);
+	})), r = u, t = 0;
+}, e.diffed = function(n) {
+	v && v(n);
 	var t = n.__c;
-	t && t.__H && (t.__H.__h.length && B(c.push(t)), t.__H.__.some(function(n) {
+	t && t.__H && (t.__H.__h.length && k(f$1.push(t)), t.__H.__.some(function(n) {
 		n.u && (n.__H = n.u);
-	})), u = r = null;
-}, a$1.__c = function(n, t) {
+	})), r = null;
+}, e.__c = function(n, t) {
 	t.some(function(n) {
 		try {
-			n.__h.some(C), n.__h = n.__h.filter(function(n) {
-				return !n.__ || D(n);
+			n.__h.some(z), n.__h = n.__h.filter(function(n) {
+				return !n.__ || B(n);
 			});
 		} catch (t) {
 			n.__h = [function() {
 				throw t;
 			}];
 		}
-	}), h && h(n, t);
-}, a$1.unmount = function(n) {
-	s && s(n);
+	}), l && l(n, t);
+}, e.unmount = function(n) {
+	h && h(n);
 	var t, r, u = n.__c;
 	u && u.__H && (u.__H.__.some(function(u) {
 		try {
@@ -397,37 +393,35 @@ a$1.__b = function(n) {
 					for (r = n.__; r && (!r.__c || !r.__c.__P);) r = r.__;
 					r = r && r.__c;
 				}
-				u.__P = r, B(e.push(u));
-			} else C(u);
+				u.__P = r, k(c.push(u));
+			} else z(u);
 		} catch (n) {
 			t = n;
 		}
-	}), u.__H = void 0, t && a$1.__e(t, u.__v));
+	}), u.__H = void 0, t && e.__e(t, u.__v));
 };
-var k = "function" == typeof requestAnimationFrame;
+var P = "function" == typeof requestAnimationFrame;
+function g(n) {
+	var t = function() {
+		clearTimeout(r), P && cancelAnimationFrame(u), setTimeout(n);
+	}, r = setTimeout(t, 35), u = P && requestAnimationFrame(t);
+}
+function k(n) {
+	1 != n && u == e.requestAnimationFrame || ((u = e.requestAnimationFrame) || g)(O);
+}
 function z(n) {
-	var t, r = function() {
-		clearTimeout(u), k && cancelAnimationFrame(t), setTimeout(n);
-	}, u = setTimeout(r, 35);
-	k && (t = requestAnimationFrame(r));
+	var t = n.__c;
+	"function" == typeof t && (n.__c = void 0, t());
 }
 function B(n) {
-	1 != n && i == a$1.requestAnimationFrame || ((i = a$1.requestAnimationFrame) || z)(g);
+	n.__c = n.__();
 }
-function C(n) {
-	var t = r, u = n.__c;
-	"function" == typeof u && (n.__c = void 0, u()), r = t;
-}
-function D(n) {
-	var t = r;
-	n.__c = n.__(), r = t;
-}
-function E(n, t) {
+function C(n, t) {
 	return !n || n.length != t.length || t.some(function(t, r) {
 		return !o$1(t, n[r]);
 	});
 }
-function G(n, t) {
+function D(n, t) {
 	return "function" == typeof t ? t(n) : t;
 }
 // src/api.ts
@@ -694,12 +688,12 @@ var REDRAW_MILLIS$1 = 250;
 var MINUTE$1 = 6e4;
 /** The present objects of all kinds, which follow their changes. */
 function useLive(api, namespace) {
-	const [live, setLive] = d({
+	const [live, setLive] = s({
 		objects: [],
 		events: [],
 		problems: []
 	});
-	A(() => {
+	y(() => {
 		const end = new AbortController();
 		const known = /* @__PURE__ */ new Map();
 		const problems = /* @__PURE__ */ new Map();
@@ -742,8 +736,8 @@ var UNREAD = {
 };
 /** The objects at a moment, and who changed what in the minute before. */
 function usePast(api, moment, namespace) {
-	const [past, setPast] = d(UNREAD);
-	A(() => {
+	const [past, setPast] = s(UNREAD);
+	y(() => {
 		setPast((now) => moment === null ? UNREAD : {
 			...now,
 			problem: ""
@@ -879,14 +873,14 @@ var yaml = async (response) => withoutOwners(parseExactly(await response.text())
 function Editor({ api, object, drafts }) {
 	const { uid } = object.metadata;
 	const path = pathOf(object);
-	const [text, setText] = d(drafts.get(uid) ?? "");
-	const [busy, setBusy] = d(false);
-	const [said, setSaid] = d("");
-	const [problem, setProblem] = d("");
+	const [text, setText] = s(drafts.get(uid) ?? "");
+	const [busy, setBusy] = s(false);
+	const [said, setSaid] = s("");
+	const [problem, setProblem] = s("");
 	/** the object as it is now, after somebody else has changed it */
-	const [present, setPresent] = d("");
+	const [present, setPresent] = s("");
 	/** Shows the result of requests. */
-	const attempt = b(async (steps) => {
+	const attempt = F(async (steps) => {
 		setBusy(true);
 		setSaid("");
 		setProblem("");
@@ -900,7 +894,7 @@ function Editor({ api, object, drafts }) {
 			setBusy(false);
 		}
 	}, []);
-	const load = b(() => attempt(async () => {
+	const load = F(() => attempt(async () => {
 		setText(await yaml(await api.get(path)));
 		drafts.delete(uid);
 		return "";
@@ -911,7 +905,7 @@ function Editor({ api, object, drafts }) {
 		drafts,
 		attempt
 	]);
-	A(() => {
+	y(() => {
 		if (drafts.has(uid)) setSaid("These changes are not saved yet.");
 		else load();
 	}, [
@@ -1073,10 +1067,10 @@ function newest(parts) {
 	return parts.slice(Math.min(start + 1, parts.length - 1));
 }
 function useLog(api, pod, choice) {
-	const [parts, setParts] = d([]);
-	const [problem, setProblem] = d("");
+	const [parts, setParts] = s([]);
+	const [problem, setProblem] = s("");
 	const path = pathOf(pod);
-	A(() => {
+	y(() => {
 		setParts([]);
 		setProblem("");
 		const end = new AbortController();
@@ -1110,16 +1104,16 @@ function useLog(api, pod, choice) {
 /** The log of one of a pod's containers. */
 function Log({ api, pod }) {
 	const names = containers(pod);
-	const [choice, setChoice] = d({
+	const [choice, setChoice] = s({
 		container: names[0] ?? "",
 		previous: false,
 		follow: true,
 		lines: 1e3
 	});
 	const { parts, problem } = useLog(api, pod, choice);
-	const text = T(null);
-	const atEnd = T(true);
-	F(() => {
+	const text = _(null);
+	const atEnd = _(true);
+	d(() => {
 		if (parts.length > 0 && text.current && atEnd.current) text.current.scrollTop = text.current.scrollHeight;
 	}, [parts]);
 	const scrolled = ({ currentTarget: { scrollTop, clientHeight, scrollHeight } }) => {
@@ -1353,12 +1347,12 @@ var __vitePreload = function preload(baseModule, deps, importerUrl) {
 /** Runs a command in one of a pod's containers. */
 function TerminalView({ api, pod }) {
 	const names = containers(pod);
-	const [container, setContainer] = d(names[0] ?? "");
-	const [command, setCommand] = d("sh");
+	const [container, setContainer] = s(names[0] ?? "");
+	const [command, setCommand] = s("sh");
 	/** that of the running command; a new object for each start */
-	const [session, setSession] = d(null);
-	const [said, setSaid] = d("");
-	const start = T(null);
+	const [session, setSession] = s(null);
+	const [said, setSaid] = s("");
+	const start = _(null);
 	const submit = (event) => {
 		event.preventDefault();
 		setSaid("");
@@ -1401,10 +1395,10 @@ function TerminalView({ api, pod }) {
 	] });
 }
 function Session({ api, session, end, leave }) {
-	const place = T(null);
-	const leaving = T(leave);
+	const place = _(null);
+	const leaving = _(leave);
 	leaving.current = leave;
-	A(() => {
+	y(() => {
 		let screen;
 		let socket;
 		let closed = false;
@@ -1454,9 +1448,9 @@ function connect(api, path, socket, screen, end) {
 // src/details.tsx
 /** An object in a window of its own. */
 function Details({ api, object, live, drafts, close }) {
-	const [dialog, setDialog] = d(null);
-	const [view, setView] = d("YAML");
-	A(() => dialog?.showModal(), [dialog]);
+	const [dialog, setDialog] = s(null);
+	const [view, setView] = s("YAML");
+	y(() => dialog?.showModal(), [dialog]);
 	const views = live && object.kind === "Pod" ? [
 		"YAML",
 		"Log",
@@ -1626,8 +1620,8 @@ var NONE = {
 };
 /** What nodes and pods use now. Nothing if the cluster does not measure it, or if it is not shown. */
 function useUsage(api, namespace, shown) {
-	const [load, setLoad] = d(NONE);
-	A(() => {
+	const [load, setLoad] = s(NONE);
+	y(() => {
 		setLoad(NONE);
 		if (!shown) return;
 		const end = new AbortController();
@@ -1676,7 +1670,7 @@ function Pods({ pods, usage, show }) {
 }
 var isSame = (some, others) => some.length === others.length && some.every(({ object, mark }, i) => object === others[i]?.object && mark === others[i].mark);
 /** Some pods. While they are out of view, changes of them wait until the others are shown. */
-var Part = class extends x {
+var Part = class extends x$1 {
 	list = M();
 	isInView = true;
 	timer;
@@ -1825,12 +1819,12 @@ var SPEEDS = {
 };
 /** Selects a second of the cluster's history, or the present. */
 function TimeSlider({ api, moment, choose, isShown }) {
-	const [begins, setBegins] = d(0);
-	const [now, setNow] = d(Date.now());
-	const [problem, setProblem] = d("");
-	const [position, setPosition] = d(null);
-	const timer = T(void 0);
-	A(() => {
+	const [begins, setBegins] = s(0);
+	const [now, setNow] = s(Date.now());
+	const [problem, setProblem] = s("");
+	const [position, setPosition] = s(null);
+	const timer = _(void 0);
+	y(() => {
 		const end = new AbortController();
 		const read = async () => {
 			for await (const extent of api.stream("/troupe/extent", end.signal)) setBegins(Math.ceil(Date.parse(extent.begins) / SECOND) * SECOND);
@@ -1915,11 +1909,11 @@ function TimeSlider({ api, moment, choose, isShown }) {
 }
 /** Goes forward every second until the present. Waits until each moment is shown. */
 function usePlay(position, isShown, go) {
-	const [isOn, setOn] = d(false);
-	const [speed, setSpeed] = d(SPEEDS["10 s"]);
-	const move = T(go);
+	const [isOn, setOn] = s(false);
+	const [speed, setSpeed] = s(SPEEDS["10 s"]);
+	const move = _(go);
 	move.current = go;
-	A(() => {
+	y(() => {
 		if (position === null) setOn(false);
 		if (!isOn || !isShown || position === null) return;
 		const timer = setTimeout(() => {
@@ -1944,14 +1938,14 @@ function usePlay(position, isShown, go) {
 var MOST_EVENTS = 100;
 /** The cluster now, or at a moment of its history. */
 function Cluster({ api, user, leave }) {
-	const [namespace, setNamespace] = d("");
-	const [moment, setMoment] = d(null);
-	const [shown, setShown] = d(null);
+	const [namespace, setNamespace] = s("");
+	const [moment, setMoment] = s(null);
+	const [shown, setShown] = s(null);
 	const drafts = useDrafts();
 	const live = useLive(api, namespace);
 	const past = usePast(api, moment, namespace);
 	const load = useUsage(api, namespace, moment === null);
-	const objects = w(() => {
+	const objects = A(() => {
 		if (moment === null || past.objects === null) return unmarked(live.objects);
 		return compare(past.objects.filter((object) => namespace === "" || (object.metadata.namespace ?? namespace) === namespace), live.objects);
 	}, [
@@ -2048,8 +2042,8 @@ function Cluster({ api, user, leave }) {
 }
 /** What the user has typed and not saved. The browser asks before the page is left with it. */
 function useDrafts() {
-	const [drafts] = d(() => /* @__PURE__ */ new Map());
-	A(() => {
+	const [drafts] = s(() => /* @__PURE__ */ new Map());
+	y(() => {
 		const ask = (event) => {
 			if (drafts.size > 0) event.preventDefault();
 		};
@@ -2223,9 +2217,9 @@ function Changes({ changes }) {
 // src/main.tsx
 /** Asks for a token, unless the browser shows a client certificate. */
 function Page() {
-	const [api, setApi] = d(null);
-	const [user, setUser] = d("");
-	const [problem, setProblem] = d("");
+	const [api, setApi] = s(null);
+	const [user, setUser] = s("");
+	const [problem, setProblem] = s("");
 	const logIn = async (token, silent) => {
 		const candidate = new Api(token);
 		try {
@@ -2240,7 +2234,7 @@ function Page() {
 			setProblem(unknown ? "The cluster does not accept this token." : `Cannot log in: ${failure.message}`);
 		}
 	};
-	A(() => void logIn("", true), []);
+	y(() => void logIn("", true), []);
 	if (api !== null) return /* @__PURE__ */ a(Cluster, {
 		api,
 		user,
@@ -2284,5 +2278,5 @@ function Page() {
 	});
 }
 var place = document.getElementById("page");
-if (place !== null) Q(/* @__PURE__ */ a(Page, {}), place);
+if (place !== null) J(/* @__PURE__ */ a(Page, {}), place);
 export { message as t };
