@@ -65,7 +65,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- Whose embedded PostgreSQL to pack: amd64, or arm64v8 as on a machine of that kind. -->
     <postgres.architecture>amd64</postgres.architecture>

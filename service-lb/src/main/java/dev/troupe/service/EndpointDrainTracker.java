@@ -61,6 +61,7 @@ public final class EndpointDrainTracker implements EndpointDrain {
     }
 
     private synchronized void forget(String uid, CompletableFuture<Void> waiter) {
-        waiting.computeIfPresent(uid, (pod, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
+        waiting.computeIfPresent(
+                uid, (pod, all) -> all.removeIf(other -> other == waiter) && all.isEmpty() ? null : all);
     }
 }
