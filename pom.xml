@@ -66,7 +66,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Whose embedded PostgreSQL to pack: amd64, or arm64v8 as on a machine of that kind. -->
     <postgres.architecture>amd64</postgres.architecture>
     <maven.test.skip>false</maven.test.skip>
