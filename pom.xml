@@ -55,7 +55,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <scala.suffix>_2.13</scala.suffix>
     <pekko.version>1.7.0</pekko.version>
-    <vertx.version>5.0.12</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
     <jackson.version>2.23.1</jackson.version>
     <fabric8.version>7.9.0</fabric8.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
@@ -376,6 +376,13 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
+        <!-- It also works with the Jackson 2 that everything else uses. -->
+        <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>

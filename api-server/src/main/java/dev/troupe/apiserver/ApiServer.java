@@ -212,7 +212,7 @@ public final class ApiServer {
                     })
                     .requestHandler(handler::handle)
                     .exceptionHandler(failure -> LOG.debug("connection failed", failure))
-                    .listen();
+                    .listen(EventLoops.address(options));
             listening
                     .<Void>map(server -> {
                         port.set(server.actualPort());

@@ -11,6 +11,7 @@ import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.authentication.ForeignPages;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
+import dev.troupe.httpproxy.ResponseTracker;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.RequestContext;
@@ -173,7 +174,7 @@ public final class Aggregator {
             requestContext.turn().over();
         } else {
             requestContext.turn().answered(); // the other server works on it
-            http.response().endHandler(ended -> requestContext.turn().over());
+            ResponseTracker.whenEnded(http, () -> requestContext.turn().over());
         }
         MultiMap headers = ForwardedHeaders.of(http).set("Host", entry.api().host());
         RemoteUser.set(headers, caller);

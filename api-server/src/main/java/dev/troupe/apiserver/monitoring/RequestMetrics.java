@@ -2,9 +2,9 @@ package dev.troupe.apiserver.monitoring;
 
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.httpproxy.ResponseTracker;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
-import dev.troupe.httpserver.ResponseTracker;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;

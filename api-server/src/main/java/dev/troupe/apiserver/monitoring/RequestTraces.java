@@ -1,8 +1,8 @@
 package dev.troupe.apiserver.monitoring;
 
+import dev.troupe.httpproxy.ResponseTracker;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
-import dev.troupe.httpserver.ResponseTracker;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.trace.TraceSpan;
 import dev.troupe.protocol.trace.Tracing;

@@ -4,6 +4,8 @@ import io.netty.channel.ChannelHandler;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.transport.Transport;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,13 @@ public final class EventLoops {
                 .with(options(count))
                 .withTransport(new Guarded(fastest(), guard))
                 .build();
+    }
+
+    /** Where a server listens. Servers whose options have the same negative port share a free one. */
+    public static SocketAddress address(NetServerOptions options) {
+        return options.getPort() < 0
+                ? SocketAddress.sharedRandomPort(-options.getPort(), options.getHost())
+                : SocketAddress.inetSocketAddress(options.getPort(), options.getHost());
     }
 
     /** The fastest available transport. */

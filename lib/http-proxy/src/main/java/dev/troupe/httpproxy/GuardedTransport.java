@@ -11,9 +11,8 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.InternetProtocolFamily;
 import io.vertx.core.datagram.DatagramSocketOptions;
-import io.vertx.core.net.ClientOptionsBase;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
 import java.util.concurrent.ThreadFactory;
 
@@ -32,14 +31,14 @@ final class GuardedTransport implements Transport {
     }
 
     @Override
-    public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-        transport.configure(options, domainSocket, bootstrap);
+    public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+        transport.configure(config, domainSocket, bootstrap);
         bootstrap.handler(guard);
     }
 
     @Override
-    public void configure(ClientOptionsBase options, int connectTimeout, boolean domainSocket, Bootstrap bootstrap) {
-        transport.configure(options, connectTimeout, domainSocket, bootstrap);
+    public void configure(TcpConfig config, boolean domainSocket, Bootstrap bootstrap) {
+        transport.configure(config, domainSocket, bootstrap);
     }
 
     @Override
@@ -88,8 +87,8 @@ final class GuardedTransport implements Transport {
     }
 
     @Override
-    public DatagramChannel datagramChannel() {
-        return transport.datagramChannel();
+    public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+        return transport.datagramChannelFactory();
     }
 
     @Override

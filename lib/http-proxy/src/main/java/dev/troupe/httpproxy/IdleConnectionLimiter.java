@@ -4,12 +4,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
@@ -84,11 +86,17 @@ public final class IdleConnectionLimiter {
         HttpServerResponse response = request.response();
         idle.remove(connection);
         requests.merge(connection, 1, Integer::sum);
-        response.endHandler(ended -> {
-            if (response.getStatusCode() != SWITCHING_PROTOCOLS) {
+        AtomicBoolean isOver = new AtomicBoolean();
+        Runnable end = () -> {
+            if (response.getStatusCode() != SWITCHING_PROTOCOLS && !isOver.getAndSet(true)) {
                 ended(connection);
             }
-        });
+        };
+        response.endHandler(ended -> end.run());
+        if (request.version() == HttpVersion.HTTP_2) {
+            // A client can cancel its request and keep the connection.
+            ResponseTracker.whenEnded(request, end);
+        }
     }
 
     private void ended(HttpConnection connection) {

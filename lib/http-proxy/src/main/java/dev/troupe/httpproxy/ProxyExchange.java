@@ -182,7 +182,7 @@ final class ProxyExchange {
                 front.headers().contains(HttpHeaders.TRANSFER_ENCODING) || request.version() == HttpVersion.HTTP_2;
         if (!measured && announced) {
             // The response may begin before the body does.
-            request.setChunked(true).sendHead();
+            request.setChunked(true).writeHead();
         }
         front.handler(chunk -> {
             hasBody = true;

@@ -13,7 +13,7 @@ import jdk.net.ExtendedSocketOptions;
  * Detects that the other side of a connection has lost its power or its network. Streams may be quiet for hours, and
  * the kernel by default starts to probe after two.
  *
- * <p>Vert.x's public API has no keep-alive times, so this uses the connection's Netty channel. A channel ignores
+ * <p>Vert.x's public API has keep-alive times only for native sockets, so this uses the connection's Netty channel. A channel ignores
  * options that it does not know, so those of epoll's and of the JDK's sockets are both set.
  */
 public final class TcpKeepAlive {

@@ -5,9 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +43,11 @@ final class IdleConnectionLimiterTest {
 
     @BeforeEach
     void start() {
-        server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+        start(false);
+    }
+
+    private void start(boolean http2) {
+        server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(http2))
                 .connectionHandler(clients::opened)
                 .requestHandler(request -> {
                     clients.begun(request);
@@ -129,6 +138,27 @@ final class IdleConnectionLimiterTest {
             pass(IDLE.minusNanos(1));
             answer(socket, ask(socket));
         }
+    }
+
+    @Test
+    void aConnectionIsIdleAfterItsRequestIsCancelled() throws Exception {
+        start(true);
+        HttpClientAgent client = vertx.createHttpClient(new HttpClientOptions()
+                .setProtocolVersion(HttpVersion.HTTP_2)
+                .setHttp2ClearTextUpgrade(false)
+                .setHttp2KeepAliveTimeout(0));
+        HttpClientRequest sent = client.request(HttpMethod.GET, server.actualPort(), "127.0.0.1", "/")
+                .await();
+        sent.exceptionHandler(cancelled -> {}).end();
+        assertThat(requests.take().version()).isEqualTo(HttpVersion.HTTP_2);
+        pass(IDLE);
+        assertThat(room.open()).isEqualTo(1);
+        sent.reset();
+        await().atMost(TIMEOUT).until(() -> {
+            pass(IDLE);
+            return room.open() == 0;
+        });
+        client.close().await();
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.http.impl.Http1xServerConnection;
+import io.vertx.core.net.impl.ConnectionBase;
 
 /**
  * Makes upgrades of POST requests possible. kubectl sends exec, attach and port-forward over SPDY as {@code POST} with
@@ -24,8 +24,8 @@ public final class UpgradablePosts extends ChannelInboundHandlerAdapter {
 
     /** Installs the handler on a new connection. HTTP/2 has no upgrades and is not changed. */
     public static void install(HttpConnection connection) {
-        if (connection instanceof Http1xServerConnection http1) {
-            ChannelHandlerContext context = http1.channelHandlerContext();
+        if (connection.protocolVersion() != HttpVersion.HTTP_2) {
+            ChannelHandlerContext context = ((ConnectionBase) connection).channelHandlerContext();
             context.pipeline().addBefore(context.name(), MARK, new UpgradablePosts());
         }
     }

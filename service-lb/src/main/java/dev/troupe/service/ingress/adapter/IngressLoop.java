@@ -1,5 +1,6 @@
 package dev.troupe.service.ingress.adapter;
 
+import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.httpproxy.Http2WritabilityWatchdog;
 import dev.troupe.httpproxy.IdleConnectionLimiter;
 import dev.troupe.httpproxy.ProxySettings;
@@ -90,7 +91,7 @@ final class IngressLoop {
                             handler.handle(request);
                         })
                         .exceptionHandler(failure -> LOG.debug("connection failed", failure))
-                        .listen()
+                        .listen(EventLoops.address(options))
                         .onComplete(listening::handle));
         return listening.future();
     }

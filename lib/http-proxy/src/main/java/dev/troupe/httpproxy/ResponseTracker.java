@@ -1,4 +1,4 @@
-package dev.troupe.httpserver;
+package dev.troupe.httpproxy;
 
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,12 +46,28 @@ public final class ResponseTracker extends ChannelDuplexHandler {
         this.listener = listener;
     }
 
+    /**
+     * Runs an action once nothing more will be sent. Unlike the end handler of a response, it also runs if the client goes
+     * first.
+     */
+    public static void whenEnded(HttpServerRequest request, Runnable action) {
+        follow(request, new Listener() {
+            @Override
+            public void started(int code) {}
+
+            @Override
+            public void ended() {
+                action.run();
+            }
+        });
+    }
+
     /** Adds a listener for the response to this request; call this before the response starts. */
     public static void follow(HttpServerRequest request, Listener listener) {
         ChannelHandlerContext vertx = ((ConnectionBase) request.connection()).channelHandlerContext();
         if (vertx.handler() instanceof Http2ConnectionHandler http2) {
-            List<Listener> listeners =
-                    streams(vertx, http2).computeIfAbsent(request.streamId(), stream -> new ArrayList<>(2));
+            List<Listener> listeners = streams(vertx, http2)
+                    .computeIfAbsent(Math.toIntExact(request.streamId()), stream -> new ArrayList<>(2));
             if (listeners.isEmpty()) {
                 request.response().headersEndHandler(sent -> {
                     int code = request.response().getStatusCode();
