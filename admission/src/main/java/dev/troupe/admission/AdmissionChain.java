@@ -122,6 +122,7 @@ public final class AdmissionChain implements ObjectClient {
                 new DefaultTolerationSeconds(feed, settings.defaultTolerationSeconds()),
                 new RuntimeClassAdmission(feed),
                 new LimitRangeAdmission(entities, feed, kinds),
+                new PodResizeAdmission(feed, written),
                 new PodSecurityNamespaces(feed, written),
                 new PodSecurityAdmission(entities, feed, written, audit),
                 new CertificateRequests(written)));

@@ -61,6 +61,11 @@ public final class PodUsage {
         return deleted == null ? null : deleted.plusSeconds(pod.metadata().deletionGracePeriodSeconds());
     }
 
+    /** What a pod requests in all. If it has a status, containers count with at least what they have now. */
+    public static Map<String, Quantity> requests(PodView pod) {
+        return amounts(pod, Side.REQUESTS);
+    }
+
     /** The sum of the containers or the pod's own amounts, and the overhead. */
     private static Map<String, Quantity> amounts(PodView pod, Side side) {
         PodSpecView spec = pod.spec();
