@@ -58,7 +58,7 @@
     <vertx.version>5.2.5</vertx.version>
     <jackson.version>2.23.1</jackson.version>
     <fabric8.version>7.9.0</fabric8.version>
-    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <grpc.version>1.86.0</grpc.version>
     <prometheus.version>1.10.0</prometheus.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
