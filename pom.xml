@@ -72,6 +72,7 @@
     <maven.test.skip>false</maven.test.skip>
     <junit.version>6.1.3</junit.version>
     <!-- Error Prone's checks cost as much time as the compiler. So its errors and these of its warnings are on, all as errors. -->
+    <ratis.version>3.3.0</ratis.version>
     <errorprone.errors>-Xep:AssertionFailureIgnored:ERROR -Xep:BadComparable:ERROR -Xep:BareDotMetacharacter:ERROR -Xep:BigDecimalEquals:ERROR -Xep:BoxingComparator:ERROR -Xep:CatchFail:ERROR -Xep:ComparableAndComparator:ERROR -Xep:DefaultCharset:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:DuplicateBranches:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsGetClass:ERROR -Xep:EqualsUnsafeCast:ERROR -Xep:ErroneousBitwiseExpression:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:FloatCast:ERROR -Xep:HidingField:ERROR -Xep:InconsistentHashCode:ERROR -Xep:IncrementInForLoopAndHeader:ERROR -Xep:InputStreamSlowMultibyteRead:ERROR -Xep:IntLongMath:ERROR -Xep:InvalidLink:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:MathAbsoluteNegative:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:MissingFail:ERROR -Xep:MissingOverride:ERROR -Xep:ModifiedButNotUsed:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:ModifySourceCollectionInStream:ERROR -Xep:NarrowCalculation:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:NonOverridingEquals:ERROR -Xep:NullOptional:ERROR -Xep:OptionalMapToOptional:ERROR -Xep:OrphanedFormatString:ERROR -Xep:StaticAssignmentInConstructor:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringCharset:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UndefinedEquals:ERROR -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:UnusedLabel:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</errorprone.errors>
     <!-- Options for the JVMs of the tests. The machine may be busy, so actors get a minute to answer. These JVMs end before
          the optimizing compiler would pay. -->
@@ -341,6 +342,21 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>42.7.15</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-server</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-grpc</artifactId>
+        <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-metrics-default</artifactId>
+        <version>${ratis.version}</version>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>

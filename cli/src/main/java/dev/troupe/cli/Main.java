@@ -21,6 +21,7 @@ import dev.troupe.cli.command.LogLevelCommand;
 import dev.troupe.cli.command.NodeCommand;
 import dev.troupe.cli.command.NodeRunCommand;
 import dev.troupe.cli.command.NodeShutdownCommand;
+import dev.troupe.cli.command.RecoverCommand;
 import dev.troupe.cli.command.ReplayCommand;
 import dev.troupe.cli.command.ResetCommand;
 import dev.troupe.cli.command.RestoreCommand;
@@ -72,6 +73,7 @@ public sealed class Main implements Runnable {
                 BackupCommand.class,
                 RestoreCommand.class,
                 RestoreRunCommand.class,
+                RecoverCommand.class,
                 ForkCommand.class,
                 UpgradeCommand.class,
                 InitCommand.class,

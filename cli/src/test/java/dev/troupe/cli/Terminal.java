@@ -1,6 +1,8 @@
 package dev.troupe.cli;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -28,13 +30,30 @@ public final class Terminal {
         return run(arguments.toArray(String[]::new));
     }
 
+    /** Tests of other classes run in this JVM at the same time, and what they print is not the command's. */
+    private static PrintStream capturing(OutputStream own, OutputStream others) {
+        Thread command = Thread.currentThread();
+        OutputStream byThread = new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                (Thread.currentThread() == command ? own : others).write(bytes, offset, length);
+            }
+        };
+        return new PrintStream(byThread, true, StandardCharsets.UTF_8);
+    }
+
     static synchronized Outcome run(String... arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         PrintStream realOutput = System.out;
         PrintStream realErrors = System.err;
-        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
-        System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
+        System.setOut(capturing(output, realOutput));
+        System.setErr(capturing(errors, realErrors));
         try {
             CommandLine commandLine = Main.commandLine()
                     .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))

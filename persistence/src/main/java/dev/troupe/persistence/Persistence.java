@@ -16,25 +16,36 @@ import dev.troupe.persistence.history.ObjectStories;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.SecretSweeper;
 import dev.troupe.persistence.history.SequenceRepair;
+import dev.troupe.persistence.journal.BatchStore;
+import dev.troupe.persistence.journal.CommitListener;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.Continuity;
+import dev.troupe.persistence.journal.DirectStore;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.JournalWriter;
 import dev.troupe.persistence.journal.LatestEntries;
 import dev.troupe.persistence.journal.NameReader;
 import dev.troupe.persistence.journal.Recovery;
-import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.persistence.membership.MemberDirectory;
 import dev.troupe.persistence.plugin.JournalHints;
+import dev.troupe.persistence.replication.JournalGroup;
+import dev.troupe.persistence.replication.JournalParts;
+import dev.troupe.persistence.replication.NodeExit;
+import dev.troupe.persistence.replication.Replication;
+import dev.troupe.persistence.replication.ReplicationSettings;
+import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.journal.EntityJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -59,12 +70,17 @@ public final class Persistence implements Extension {
 
     private final @Nullable EmbeddedPostgres embedded;
     private final Database database;
+
+    /** Null for an external database. */
+    private final @Nullable Replication replication;
+
+    private final NodeExit exit;
     private final ThreadPoolExecutor readers;
     private final RowCipher cipher;
     private final JournalReader reader;
+    private final LatestEntries lastRows = new LatestEntries();
     private final JournalFeed feed;
     private final RevisionListener heads;
-    private final FeedPeers peers;
     private final JournalWriter writer;
     private final Recovery recovery;
     private final EntityJournal journal;
@@ -73,26 +89,29 @@ public final class Persistence implements Extension {
     private final SecretSweeper secrets;
 
     private Persistence(ActorSystem<?> system, PersistenceSettings settings) throws IOException, SQLException {
+        this.exit = new NodeExit(system);
         this.embedded = settings.isEmbedded() ? EmbeddedPostgres.start(settings.embedded()) : null;
         this.database = new Database(address(settings, embedded), settings.connectTimeout(), settings.connections());
         database.starting(true);
         database.migrate(settings.startTimeout());
+        this.replication = settings.isEmbedded()
+                ? new Replication(ReplicationSettings.from(system.settings().config()), database)
+                : null;
+        boolean member = replication != null && replication.startsAsMember();
         this.readers = readers(settings.connections());
-        this.cipher = cipher(database, settings);
+        this.cipher = cipher(database, settings, member);
         this.reader = new JournalReader(database, cipher);
         new SequenceRepair(database, reader, cipher).run();
-        LatestEntries lastRows = new LatestEntries();
-        Continuity continuity = new Continuity(reader, era -> restart(system, era));
+        Continuity continuity = new Continuity(reader, era -> restart(system, era, member));
         this.feed = new JournalFeed(reader, lastRows, continuity, settings.feed(), readers);
         feed.start(settings.loadRows());
         this.heads = new RevisionListener(database, feed, cipher, continuity);
-        this.peers = new FeedPeers(system, feed, settings.feed().pushMaxBytes());
-        this.writer = new JournalWriter(
-                database,
-                cipher,
-                continuity,
-                settings.maxBatchRows(),
-                (rows, stored) -> committed(lastRows, rows, stored));
+        FeedPeers peers = new FeedPeers(system, feed, settings.feed().pushMaxBytes());
+        CommitListener direct = (rows, stored) -> {
+            committed(rows);
+            peers.push(stored);
+        };
+        this.writer = new JournalWriter(new DirectStore(database, cipher, continuity, direct), settings.maxBatchRows());
         this.recovery = new Recovery(
                 lastRows,
                 feed::catchUp,
@@ -103,6 +122,9 @@ public final class Persistence implements Extension {
                 new ObjectStories(system, cipher), database, reader, cipher, feed, settings.history(), writer::waiting);
         this.secrets = history.sweeper();
         this.compaction = new CompactionTimer(history, settings.history().compactEvery());
+        if (replication != null && member) {
+            writer.continueWith(() -> use(replication.resume(parts())));
+        }
         database.starting(false);
     }
 
@@ -184,20 +206,65 @@ public final class Persistence implements Extension {
         return new ClusterFoundingLock(database, superseded);
     }
 
+    /** The members that replicate the journal; empty while this node writes to a database directly. */
+    public Optional<JournalGroup> group() {
+        return replication == null ? Optional.empty() : replication.group();
+    }
+
+    /**
+     * Opens the journal in this node's embedded database to further control nodes, unless it is open. Writes wait meanwhile,
+     * for about a second.
+     *
+     * @param uid of this node's actor system
+     */
+    public synchronized JournalGroup replicate(long uid) throws IOException, SQLException {
+        Replication own = Objects.requireNonNull(replication, "an external database is not replicated");
+        if (own.group().isEmpty()) {
+            writer.continueWith(() -> use(own.found(parts(), uid)));
+        }
+        return own.group().orElseThrow();
+    }
+
+    private JournalParts parts() {
+        return new JournalParts(database, cipher, this::committed, history, compaction, secrets, exit);
+    }
+
+    private BatchStore use(JournalGroup group) {
+        feed.catchUpBy(group::barrier);
+        recovery.alwaysCatchUp();
+        history.replicate(group);
+        return group.store();
+    }
+
+    /** For the journal plugin: deletes the events of a persistent actor up to a sequence number. Blocks. */
+    public void deleteEvents(String persistenceId, long to) throws SQLException {
+        JournalGroup group = group().orElse(null);
+        if (group != null) {
+            group.decide(new LogCommand.DeleteEvents(persistenceId, to));
+            return;
+        }
+        try (Connection connection = database.pooled()) {
+            JournalReader.deleteEvents(connection, persistenceId, to);
+        }
+    }
+
     /** For the plugins: runs blocking reads, at most one per connection. */
     public ThreadPoolExecutor readers() {
         return readers;
     }
 
-    private void committed(LatestEntries lastRows, List<CommittedRow> rows, Supplier<List<Row>> stored) {
+    private void committed(List<CommittedRow> rows) {
         rows.forEach(lastRows::apply);
         feed.committedHere(rows);
-        peers.push(stored);
         secrets.committed(rows);
     }
 
     /** Ends as a node that was removed from its cluster, so that its supervisor starts it again. */
-    private void restart(ActorSystem<?> system, long era) throws SQLException {
+    private void restart(ActorSystem<?> system, long era, boolean member) throws SQLException {
+        if (member || group().isPresent()) {
+            exit.restart("its database has lost the last entries of the log, and must apply them again");
+            return;
+        }
         Restoration.endEra(database, era);
         CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
     }
@@ -207,9 +274,12 @@ public final class Persistence implements Extension {
         compaction.close();
         secrets.close();
         writer.close();
-        feed.close();
-        readers.shutdown();
         try {
+            if (replication != null) {
+                replication.close();
+            }
+            feed.close();
+            readers.shutdown();
             heads.close();
             database.close();
             if (embedded != null) {
@@ -222,10 +292,11 @@ public final class Persistence implements Extension {
         }
     }
 
-    private static RowCipher cipher(Database database, PersistenceSettings settings) throws IOException, SQLException {
+    private static RowCipher cipher(Database database, PersistenceSettings settings, boolean member)
+            throws IOException, SQLException {
         return settings.secretsKeyFile().isEmpty()
                 ? RowCipher.NONE
-                : RowCipher.open(database, KeyEncryptionKey.read(Path.of(settings.secretsKeyFile())));
+                : RowCipher.open(database, KeyEncryptionKey.read(Path.of(settings.secretsKeyFile())), !member);
     }
 
     private static Supplier<DatabaseAddress> address(

@@ -6,11 +6,14 @@ import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
+import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.node.server.KubeletServer;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.DataDirectory;
+import dev.troupe.persistence.replication.JournalGroup;
+import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -65,10 +68,15 @@ final class ControlNodeStart {
     /** For a start that fails. */
     private @Nullable ActorSystem<?> createdSystem;
 
-    /** This node as a member of the cluster. */
+    /**
+     * This node as a member of the cluster.
+     *
+     * @param leave for a node that ends without leaving
+     */
     private record Member(
             ControlCertificates.Shown certificates,
-            ClusterFormation formation,
+            Failover failover,
+            Runnable leave,
             NodeLeaseService leases,
             ClusterSingletons singletons) {}
 
@@ -108,9 +116,12 @@ final class ControlNodeStart {
         Member member = joinCluster(system, layer, StartStep.await(shown));
         LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
         ApiServer api = serveApi(system, layer, ports(layer, member, local));
-        ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.formation()::leave);
+        ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.leave());
         keepRunning(system, layer, api);
-        member.singletons().founded().thenRun(() -> reportReady(layer.feed(), local.agent()));
+        member.singletons()
+                .founded()
+                .thenCompose(_ -> member.failover().settled())
+                .thenRun(() -> reportReady(layer.feed(), local.agent()));
         return new NodeServer(system, api.port());
     }
 
@@ -126,7 +137,8 @@ final class ControlNodeStart {
                 }
                 return null;
             });
-            system = ActorSystem.create(Behaviors.empty(), "troupe", NodeLeaseSetup.withRole(config));
+            system = ActorSystem.create(
+                    Behaviors.empty(), "troupe", Failover.configure(NodeLeaseSetup.withRole(config)));
             createdSystem = system;
         }
         StartStep.await(files);
@@ -136,12 +148,29 @@ final class ControlNodeStart {
     /** Other nodes are admitted only when the default objects exist. */
     private Member joinCluster(ActorSystem<Void> system, ObjectLayer layer, ControlCertificates.Shown shown)
             throws Exception {
-        ClusterFormation formation = ClusterFormation.join(system, node.name(), layer.persistence());
-        NodeLeaseService leases = NodeLeaseSetup.start(system, config, node.name(), layer.lease(), layer.controllers());
+        Failover failover = new Failover(system, layer.persistence(), layer.entityLease());
+        JournalGroup group = layer.persistence().group().orElse(null);
+        ClusterFormation formation = null;
+        if (group == null) {
+            formation = ClusterFormation.join(system, node.name(), layer.persistence());
+        } else {
+            failover.join(group);
+        }
+        NodeLeaseService leases =
+                NodeLeaseSetup.start(system, config, node.name(), layer.lease(), layer.controllers(), failover);
+        if (group != null) {
+            group.serving();
+        }
         ClusterSingletons singletons = ClusterSingletons.start(system, config, layer, shown.pki());
         createDefaults(layer);
+        if (formation == null) {
+            return new Member(shown, failover, () -> {}, leases, singletons);
+        }
         formation.admitOthers();
-        return new Member(shown, formation, leases, singletons);
+        if (config.getBoolean(ReplicationSettings.START) && joining.database().isEmbedded()) {
+            failover.replicate();
+        }
+        return new Member(shown, failover, formation::leave, leases, singletons);
     }
 
     /** Writes missing default objects and the first tokens. From then on, the roles in the database limit Troupe's own components. */
@@ -184,7 +213,7 @@ final class ControlNodeStart {
                 layer.persistence().history(),
                 local.runtime().access(layer.feed()),
                 member.certificates().link(),
-                joining.admission(pki, layer.objects(), layer.feed(), layer.events(), clock),
+                joining.admission(pki, layer, member.failover(), clock),
                 member.leases(),
                 NodeHealthChecks.of(
                         layer.persistence(),

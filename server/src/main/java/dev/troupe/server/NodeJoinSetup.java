@@ -1,21 +1,23 @@
 package dev.troupe.server;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.join.NodeJoinHandler;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
-import dev.troupe.protocol.controller.EventRecorder;
-import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -53,24 +55,30 @@ record NodeJoinSetup(
         }
     }
 
-    NodeJoinService admission(
-            Pki pki, ObjectClient objects, ChangeFeed feed, EventRecorder events, InstantSource clock) {
+    NodeJoinService admission(Pki pki, ObjectLayer layer, Failover failover, InstantSource clock) {
         return new NodeJoinHandler(
                 settings,
                 new NodeJoinHandler.Parts(
                         node.name(),
                         node.address(),
                         node.podSubnet(),
-                        new NodeCredentials.Control(
-                                pki.authority().self().keyPem(),
-                                database.database(),
-                                database.user(),
-                                database.password()),
+                        () -> forControlNode(pki.authority().self().keyPem(), failover),
                         pki.authority(),
                         NodeIdentity.alternativeNames(pki.server().certificate()),
-                        objects,
-                        feed,
-                        events,
+                        layer.objects(),
+                        layer.feed(),
+                        layer.events(),
                         clock));
+    }
+
+    private NodeCredentials.Control forControlNode(String authorityKey, Failover failover) {
+        if (!database.isEmbedded()) {
+            return new NodeCredentials.Control(authorityKey, database.database(), database.user(), database.password());
+        }
+        try {
+            return NodeCredentials.Control.replicated(authorityKey, failover.replicate());
+        } catch (IOException | SQLException e) {
+            throw ApiException.internal(node.name() + " cannot replicate its journal: " + Failures.text(e));
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.server;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.StopAfter;
+import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.LocalLeaseService;
 import dev.troupe.cluster.lease.NodeLeaseRenewals;
@@ -41,23 +42,28 @@ final class NodeLeaseSetup {
 
     /** Returns when this node has its lease, without which it answers nothing; the result renews workers' leases. */
     static NodeLeaseService start(
-            ActorSystem<?> system, Config config, String node, LocalNodeLease lease, Controller.Context context) {
+            ActorSystem<?> system,
+            Config config,
+            String node,
+            LocalNodeLease lease,
+            Controller.Context context,
+            Failover failover) {
         LeaseSettings settings = LeaseSettings.from(config);
         Watchdog watchdog = Watchdog.of(config);
         WorkerHeartbeats workers = new WorkerHeartbeats(System::nanoTime);
         NodeLeaseRenewals renewals = new NodeLeaseRenewals(context.clock());
         // On threads of their own: behind all the requests of a busy node, renewals would come too late.
         Props own = DispatcherSelector.fromConfig("troupe.lease.dispatcher");
-        spawn(system, "lease-registry", NodeLeaseVoter.create(settings, workers, renewals), own);
+        spawn(system, "lease-registry", NodeLeaseVoter.create(settings, workers, renewals, failover), own);
         ActorRef<NodeLeaseRenewer.Command> renewer = spawn(
                 system,
                 "node-lease-renewer",
-                NodeLeaseRenewer.create(node, lease, settings, left -> watchdog.renewed(lease)),
+                NodeLeaseRenewer.create(node, lease, settings, failover, left -> watchdog.renewed(lease)),
                 own);
         spawn(
                 system,
                 "node-lifecycle",
-                NodeLifecycleController.create(context, settings, lease, workers),
+                NodeLifecycleController.create(context, settings, lease, workers, failover),
                 Props.empty());
         ElasticDeadline deadline = ElasticDeadline.after(START_TIMEOUT);
         while (!lease.valid()) {

@@ -9,6 +9,8 @@ import dev.troupe.admission.dynamic.TimeLimit;
 import dev.troupe.api.Kinds;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.Tokens;
+import dev.troupe.cluster.failover.EntityLease;
+import dev.troupe.cluster.failover.MemberRemoval;
 import dev.troupe.controller.CountingClient;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.controller.Controller;
@@ -40,7 +42,7 @@ import org.slf4j.LoggerFactory;
  *   a controller ─► ComponentAuthorizer ─► CountingClient ─► AdmissionChain ─┐
  *   the API server, after its own authorization and admission ───────────────┤
  *                                                                            ▼
- *                       ObjectEntity ◄─ ObjectSharding ◄─ TokenRequests ◄─ QuotaClient
+ *      ObjectEntity ◄─ ObjectSharding ◄─ MemberRemoval ◄─ TokenRequests ◄─ QuotaClient
  * </pre>
  *
  * @param objects the way from {@link QuotaClient} on
@@ -51,6 +53,7 @@ record ObjectLayer(
         Persistence persistence,
         Kinds kinds,
         LocalNodeLease lease,
+        EntityLease entityLease,
         AccessControl access,
         ObjectSharding entities,
         QuotaCharges quotas,
@@ -70,11 +73,12 @@ record ObjectLayer(
      */
     static ObjectLayer start(ActorSystem<?> system, Config config, NodeConfig node, Tokens users, InstantSource clock)
             throws IOException {
+        LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
+        EntityLease entityLease = new EntityLease(lease);
         Persistence persistence = Persistence.get(system);
         ChangeFeed feed = persistence.feed();
         LOG.info("journal loaded up to revision {}", feed.head());
         Kinds kinds = CustomKinds.with(feed);
-        LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         // Controllers run beside entities and write through them, so they get their context afterwards.
         CompletableFuture<Controller.Context> context = new CompletableFuture<>();
         CompletableFuture<ResourceMetrics> metrics = new CompletableFuture<>();
@@ -90,12 +94,17 @@ record ObjectLayer(
                         NodeLeaseSetup.defaultStopAfter(system)),
                 context::join,
                 persistence.journal(),
-                lease,
+                entityLease,
                 clock);
 
         QuotaCharges quotas = new QuotaCharges(system, clock);
-        ObjectClient objects =
-                new QuotaClient(new TokenRequests(entities, access.accounts().issuer()), feed, kinds, quotas);
+        ObjectClient objects = new QuotaClient(
+                new TokenRequests(
+                        new MemberRemoval(entities, persistence::group),
+                        access.accounts().issuer()),
+                feed,
+                kinds,
+                quotas);
         ComponentAuthorizer authorizer = new ComponentAuthorizer(access.roles(), feed, clock);
         EventRecorder events =
                 new ObjectEventRecorder(authorizer.check(objects, EventRecorder.NONE), clock, node.name());
@@ -109,6 +118,7 @@ record ObjectLayer(
                 persistence,
                 kinds,
                 lease,
+                entityLease,
                 access,
                 entities,
                 quotas,

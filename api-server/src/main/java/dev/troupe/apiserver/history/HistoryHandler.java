@@ -85,6 +85,7 @@ public final class HistoryHandler {
             case "get extent" -> stream(requestContext, LINES, this::extent);
             case "get diff" -> stream(requestContext, LINES, out -> difference(query, visible, out));
             case "get verify" -> stream(requestContext, LINES, this::verify);
+            case "get members" -> stream(requestContext, LINES, this::members);
             case "get compaction" -> stream(requestContext, LINES, out -> line(out, status(history.compaction())));
             case "post compaction" -> stream(requestContext, LINES, out -> compact(query, out));
             case "get secret-keys" -> stream(requestContext, LINES, this::secretKeys);
@@ -187,6 +188,7 @@ public final class HistoryHandler {
                         .put("live", verdict.liveRevision())
                         .put("rows", verdict.rows())
                         .put("objects", verdict.objects())
+                        .put("members", verdict.members())
                         .put("differences", verdict.differences()));
     }
 
@@ -196,6 +198,11 @@ public final class HistoryHandler {
         }
         CompactionResult result = history.compact(history.revisionAt(moment(query, "before")));
         line(out, Json.object().put("compacted", result.compacted()).put("deleted", result.deleted()));
+    }
+
+    /** An empty object if the journal is not replicated. */
+    private void members(OutputStream out) {
+        line(out, history.members().map(Json::toTree).orElseGet(Json::object));
     }
 
     private void secretKeys(OutputStream out) {

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x500.X500Name;
 
 /**
  * The certificate that a node uses for other nodes, both as a server and as a client: for the user
@@ -171,5 +172,13 @@ public final class NodeIdentity {
             throw new IllegalArgumentException("cannot parse the alternative names of a certificate", e);
         }
         return names;
+    }
+
+    /** Whether a certificate names a control node. Does not verify it. */
+    public static boolean isOfControlNode(X509Certificate certificate) {
+        return SubjectName.of(X500Name.getInstance(
+                        certificate.getSubjectX500Principal().getEncoded()))
+                .groups()
+                .contains(CONTROL_NODES);
     }
 }

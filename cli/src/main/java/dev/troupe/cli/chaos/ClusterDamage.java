@@ -2,10 +2,12 @@ package dev.troupe.cli.chaos;
 
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalDatabase;
 import dev.troupe.cli.local.LocalDisk;
 import dev.troupe.cli.local.LocalNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Breaks parts of a local cluster, and repairs them. */
 public final class ClusterDamage {
@@ -27,8 +29,8 @@ public final class ClusterDamage {
             case CABLE -> node(damage).partition();
             case PACKET_LOSS -> lose(damage, true);
             case DELAY -> cluster.host(damage.host()).delay(damage.delayMillis());
-            case DATABASE_STOP -> cluster.database().stop();
-            case DATABASE_CRASH -> cluster.database().kill();
+            case DATABASE_STOP -> onDatabases(damage, LocalDatabase::stop, LocalNode::stopDatabase);
+            case DATABASE_CRASH -> onDatabases(damage, LocalDatabase::kill, LocalNode::killDatabase);
             case FULL_DISK -> disk.fill();
         }
     }
@@ -47,15 +49,34 @@ public final class ClusterDamage {
             case CABLE -> node(damage).heal();
             case PACKET_LOSS -> lose(damage, false);
             case DELAY -> cluster.host(damage.host()).delay(0);
-            case DATABASE_STOP, DATABASE_CRASH -> cluster.database().start();
+            case DATABASE_STOP, DATABASE_CRASH -> startSharedDatabase();
             case FULL_DISK -> {
                 disk.free();
-                // A database without space for its log ends. A node restarts its own.
-                if (cluster.state().flatMap(ClusterState::databaseHost).isPresent()) {
-                    cluster.database().start();
-                }
+                startSharedDatabase(); // without space for its log it ends
             }
         }
+    }
+
+    /** Without a shared database, the database's host stands for all nodes. */
+    private void onDatabases(Damage damage, Consumer<LocalDatabase> shared, Consumer<LocalNode> embedded) {
+        if (hasSharedDatabase()) {
+            shared.accept(cluster.database());
+        } else if (damage.host().equals(ClusterState.DATABASE_HOST)) {
+            cluster.nodes().forEach(node -> embedded.accept(cluster.node(node.name())));
+        } else {
+            embedded.accept(node(damage));
+        }
+    }
+
+    /** A node starts its own. */
+    private void startSharedDatabase() {
+        if (hasSharedDatabase()) {
+            cluster.database().start();
+        }
+    }
+
+    private boolean hasSharedDatabase() {
+        return cluster.state().flatMap(ClusterState::databaseHost).isPresent();
     }
 
     private LocalNode node(Damage damage) {

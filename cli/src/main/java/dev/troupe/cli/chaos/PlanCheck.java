@@ -78,7 +78,7 @@ final class PlanCheck {
         }
         boolean isOnDatabase =
                 fault.action() == FaultAction.STOP_DATABASE || fault.action() == FaultAction.KILL_DATABASE;
-        if (isOnDatabase && !cluster.hasDatabaseHost()) {
+        if (isOnDatabase && !cluster.hasDatabaseHost() && cluster.nodes().size() == 1) {
             add(fault, "this cluster has no database on a host of its own");
         } else if (isOnDatabase && !limits.isForced()) {
             add(fault, "without the database nobody can write; " + DamageLimits.FORCE);

@@ -94,8 +94,9 @@ public final class InitCommand implements Callable<Integer> {
             names = "--database",
             paramLabel = "URL",
             defaultValue = "embedded",
-            description = "Your PostgreSQL, jdbc:postgresql://…, which several control nodes need; or embedded"
-                    + " (the default), a private one in this node.")
+            description =
+                    "embedded (the default): each control node has a PostgreSQL of its own, and they replicate the"
+                            + " journal. Or your PostgreSQL, jdbc:postgresql://…")
     private String database = "embedded";
 
     @Option(names = "--database-user", paramLabel = "ROLE", description = "The database role.")
@@ -146,10 +147,6 @@ public final class InitCommand implements Callable<Integer> {
             DatabaseAdvice.onPassword(database).ifPresent(System.err::println);
             DatabaseAdvice.requireProof(database, insecureDatabase);
         }
-        if (uploadCerts && database.equals("embedded")) {
-            throw new IllegalArgumentException("--upload-certs is for several control nodes, which need"
-                    + " a common database: set it with --database jdbc:postgresql://…");
-        }
         Path passwordFile = databasePasswordFile;
         return new Initialization.Options(
                 machine.machine(roles),
@@ -199,8 +196,12 @@ public final class InitCommand implements Callable<Integer> {
               %3$s
             """, machine.name(), config, made.workerCommand());
         made.controlCommand()
-                .ifPresent(command -> System.out.printf(
-                        "%nand this one on control nodes, within two hours; they get the CA's key:%n%n  %s%n",
-                        command));
+                .ifPresentOrElse(
+                        command -> System.out.printf(
+                                "%nand this one on control nodes, within two hours; they get the CA's key:%n%n  %s%n",
+                                command),
+                        () -> System.out.printf(
+                                "With three control nodes the cluster survives the loss of any one. This prints the command for them:%n"
+                                        + "  troupe token create --control-plane --print-join-command%n"));
     }
 }

@@ -109,6 +109,12 @@ public final class JoinCommand implements Callable<Integer> {
 
                 Run 'kubectl get nodes' on a control node to see it join.
                 """, wanted.name(), admission.podSubnet());
+        NodeCredentials.Control control = admission.control();
+        if (control != null && control.members().size() % 2 == 1) {
+            System.out.println(
+                    "This control node gets a copy of the journal, but adds no safety yet: the cluster survives"
+                            + " the loss of one of three, or of two of five.");
+        }
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.codec.TextFile;
+import dev.troupe.cli.local.ClusterState;
 import dev.troupe.persistence.database.ServerProof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,9 @@ final class LocalDatabaseOptions {
     @Option(
             names = "--database",
             paramLabel = "URL",
-            description = "embedded, or the jdbc:postgresql: URL of your PostgreSQL (default: embedded).")
+            description =
+                    "embedded: one in each control node (the default); shared: one for all, on a host of its own; or the"
+                            + " jdbc:postgresql: URL of your PostgreSQL.")
     private @Nullable String database;
 
     @Option(names = "--database-user", paramLabel = "ROLE", description = "The database role.")
@@ -39,12 +42,12 @@ final class LocalDatabaseOptions {
         if (url == null) {
             return otherwise;
         }
-        if (url.equals(EMBEDDED)) {
+        if (url.equals(EMBEDDED) || url.equals(ClusterState.SHARED)) {
             return url;
         }
         if (!url.startsWith("jdbc:postgresql:")) {
-            throw new IllegalArgumentException(
-                    "--database " + url + ": must be embedded or a jdbc:postgresql: URL that every node reaches");
+            throw new IllegalArgumentException("--database " + url
+                    + ": must be embedded, shared or a jdbc:postgresql: URL that every node reaches");
         }
         DatabaseAdvice.onPassword(url).ifPresent(System.err::println);
         if (!ServerProof.isAskedFor(url)) {

@@ -46,7 +46,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = "--verify",
-            description = "Replays the whole journal and compares the result with its rows and the live objects.")
+            description =
+                    "Replays the whole journal and compares the result with its rows and the live objects, and the control nodes' databases with each other.")
     private boolean verify;
 
     @Override
@@ -87,11 +88,13 @@ public final class ReplayCommand implements Callable<Integer> {
         if (last == null || !last.has("verified")) {
             throw new IOException("the cluster ended the verification without a result");
         }
+        int members = last.path("members").asInt();
         long differences = last.path("differences").asLong();
         System.err.println(last.path("rows").asLong() + " rows up to revision "
                 + last.path("verified").asLong() + " and "
                 + last.path("objects").asLong()
-                + " live objects at revision " + last.path("live").asLong() + ": "
+                + " live objects at revision " + last.path("live").asLong()
+                + (members > 1 ? ", on " + members + " members: " : ": ")
                 + (differences == 0 ? "no differences" : differences + " differences"));
         return differences == 0 ? 0 : DIFFERENT;
     }

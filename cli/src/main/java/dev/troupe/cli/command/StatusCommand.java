@@ -2,14 +2,19 @@ package dev.troupe.cli.command;
 
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.client.JournalStatus;
 import dev.troupe.cli.client.NodeConditions;
 import dev.troupe.cli.client.Readiness;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalCluster.NodeStatus;
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -28,6 +33,7 @@ import picocli.CommandLine.Option;
 @Command(name = "status", description = "Shows the nodes, and the health of each control node's components.")
 public final class StatusCommand implements Callable<Integer> {
     private static final int NOT_RUNNING = 3;
+    private static final String OWN_ADDRESS = "troupe.machine.address";
 
     @Mixin
     private DirectoryOption where = new DirectoryOption();
@@ -38,8 +44,16 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "-o", paramLabel = "FORMAT", description = "json for scripts.")
     private String format = "";
 
-    /** The JSON output. */
-    record Status(List<NodeParts> nodes, Api api, Database database) {}
+    /**
+     * The JSON output.
+     *
+     * @param journal null unless it is replicated
+     */
+    record Status(
+            List<NodeParts> nodes,
+            Api api,
+            Database database,
+            @Nullable JournalMembers journal) {}
 
     /**
      * One node.
@@ -76,25 +90,31 @@ public final class StatusCommand implements Callable<Integer> {
         }
         Path kubeconfig = where.directory().kubeconfig();
         Credentials credentials = Credentials.read(kubeconfig);
-        List<NodeParts> nodes = nodes(cluster.nodes(), credentials);
+        Map<String, Readiness> parts = new ConcurrentHashMap<>();
+        cluster.nodes().parallelStream()
+                .filter(StatusCommand::serves)
+                .forEach(node -> parts.put(node.name(), Readiness.of(credentials, server(node))));
+        List<NodeParts> nodes = nodes(cluster.nodes(), parts, credentials);
         Api api = new Api(LocalCluster.server(state), kubeconfig.toString());
-        print(new Status(nodes, api, new Database(DatabaseAddress.withoutOptions(state.database()))));
+        List<URI> servers = answering(nodes.stream().map(NodeParts::node).toList(), parts);
+        JournalMembers journal = JournalStatus.of(credentials, servers).orElse(null);
+        print(new Status(nodes, api, new Database(DatabaseAddress.withoutOptions(state.database())), journal));
         return nodes.stream().allMatch(NodeParts::isWell) ? 0 : NOT_RUNNING;
     }
 
-    /** A partitioned or suspended node does not know its state; the others report it. */
-    private static List<NodeParts> nodes(List<NodeStatus> nodes, Credentials credentials) {
-        Map<String, Readiness> parts = new ConcurrentHashMap<>();
-        nodes.parallelStream()
-                .filter(StatusCommand::serves)
-                .forEach(node -> parts.put(node.name(), Readiness.of(credentials, server(node))));
-        // A partitioned node may still answer with outdated objects, so it is asked last.
-        List<URI> answering = Stream.concat(
+    /** A partitioned node may still answer with outdated objects, so it is asked last. */
+    private static List<URI> answering(List<NodeStatus> nodes, Map<String, Readiness> parts) {
+        return Stream.concat(
                         nodes.stream().filter(node -> isReady(parts.get(node.name()))),
                         nodes.stream().filter(node -> hasAnswered(parts.get(node.name()))))
                 .map(StatusCommand::server)
                 .toList();
-        NodeConditions conditions = NodeConditions.of(credentials, answering);
+    }
+
+    /** A partitioned or suspended node does not know its state; the others report it. */
+    private static List<NodeParts> nodes(
+            List<NodeStatus> nodes, Map<String, Readiness> parts, Credentials credentials) {
+        NodeConditions conditions = NodeConditions.of(credentials, answering(nodes, parts));
         return nodes.stream()
                 .map(node -> {
                     String state = node.pid() == 0 ? "does not run" : conditions.of(node.name());
@@ -133,6 +153,9 @@ public final class StatusCommand implements Callable<Integer> {
                 status.api().server(),
                 status.api().kubeconfig(),
                 status.database().kind());
+        if (status.journal() != null) {
+            JournalStatus.lines(status.journal()).forEach(System.out::println);
+        }
         for (NodeParts each : status.nodes()) {
             NodeStatus node = each.node();
             System.out.printf(
@@ -168,6 +191,18 @@ public final class StatusCommand implements Callable<Integer> {
         Credentials credentials = Credentials.read(admin);
         Readiness readiness = Readiness.of(credentials, credentials.server());
         System.out.printf("api       %s%nkubeconfig %s%n", credentials.server(), admin);
+        // Without a majority no node has the shared address.
+        Path file = machine.layout().nodeConf();
+        Config node = Files.exists(file) ? NodeFile.settings(file) : ConfigFactory.empty();
+        List<URI> servers = node.hasPath(OWN_ADDRESS)
+                ? List.of(
+                        credentials.server(),
+                        URI.create("https://" + node.getString(OWN_ADDRESS) + ':' + node.getInt("troupe.api.port")))
+                : List.of(credentials.server());
+        JournalStatus.of(credentials, servers)
+                .map(JournalStatus::lines)
+                .orElse(List.of())
+                .forEach(System.out::println);
         NodeConditions nodes = NodeConditions.of(credentials, List.of(credentials.server()));
         nodes.byName().forEach((name, state) -> {
             String runtime = nodes.ociRuntimes().get(name);

@@ -51,13 +51,23 @@ public record NodeSettings(
         }
     }
 
-    /** The journal's database. */
-    public record Database(String url, String user, String password) {
+    /**
+     * The journal's database.
+     *
+     * @param members of a replicated journal, from which an embedded database is copied
+     */
+    public record Database(String url, String user, String password, List<String> members) {
+        public Database(String url, String user, String password) {
+            this(url, user, password, List.of());
+        }
+
         /** No database: Troupe refuses to start with this value in place of a URL. */
         static final Database NONE = new Database("none", "", "");
 
         static Database of(NodeCredentials.Control control) {
-            return new Database(control.databaseUrl(), control.databaseUser(), control.databasePassword());
+            return control.members().isEmpty()
+                    ? new Database(control.databaseUrl(), control.databaseUser(), control.databasePassword())
+                    : new Database("embedded", "", "", control.members());
         }
 
         /** Keeps the password out of logs. */
@@ -109,6 +119,9 @@ public record NodeSettings(
         settings.put("troupe.persistence.database", database.url());
         settings.put("troupe.persistence.user", database.user());
         settings.put("troupe.persistence.password", database.password());
+        if (!database.members().isEmpty()) {
+            settings.put("troupe.persistence.replication.join", database.members());
+        }
         settings.put(
                 "troupe.persistence.embedded.directory",
                 layout.data().resolve("database").toString());

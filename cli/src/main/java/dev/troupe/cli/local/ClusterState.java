@@ -1,5 +1,6 @@
 package dev.troupe.cli.local;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -21,8 +22,9 @@ import java.util.Optional;
  * @param subnet the private underlay, a /24 in CIDR notation
  * @param isolated whether nothing outside the underlay is reachable
  * @param runtime {@code containerd} or {@code simulated}
- * @param database {@code embedded}, inside the only node or separate for several nodes, or a JDBC URL
+ * @param database {@code embedded}, {@link #SHARED}, or a JDBC URL
  * @param network of its pods; the default one in clusters of older versions
+ * @param replicated whether each of several control nodes has an embedded database; in clusters of older versions they share one
  */
 public record ClusterState(
         String id,
@@ -31,9 +33,13 @@ public record ClusterState(
         String runtime,
         String database,
         List<NodeState> nodes,
-        LocalNetwork network) {
+        LocalNetwork network,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean replicated) {
     /** The name of a separate database's host. */
     public static final String DATABASE_HOST = "database";
+
+    /** The database that is one PostgreSQL of the cluster's own, on a separate host. */
+    public static final String SHARED = "shared";
 
     private static final int DATABASE_NUMBER = 0;
 
@@ -46,7 +52,7 @@ public record ClusterState(
 
     /** The same with another VTEP. */
     ClusterState by(String vtep) {
-        return new ClusterState(id, subnet, isolated, runtime, database, nodes, network.by(vtep));
+        return new ClusterState(id, subnet, isolated, runtime, database, nodes, network.by(vtep), replicated);
     }
 
     /**
@@ -76,7 +82,7 @@ public record ClusterState(
 
     /** The host of the database that the nodes share, if it is the cluster's own and not inside the only node. */
     public Optional<NodeState> databaseHost() {
-        return database.equals("embedded") && nodes.size() > 1
+        return database.equals(SHARED) || (database.equals("embedded") && nodes.size() > 1 && !replicated)
                 ? Optional.of(new NodeState(
                         DATABASE_HOST, LocalNetworkBridge.nodeAddress(subnet, DATABASE_NUMBER), DATABASE_NUMBER))
                 : Optional.empty();

@@ -32,6 +32,8 @@ public final class LocalCluster {
     /** The port on which a node serves the API. */
     public static final int API_PORT = 6443;
 
+    private static final int MOST_VOTERS = 5;
+
     private final ClusterDirectory directory;
     private final Consumer<String> say;
 
@@ -210,11 +212,23 @@ public final class LocalCluster {
                         () -> new IllegalStateException("no cluster in " + directory.root() + "; run troupe up first"));
     }
 
-    /** Starts a node that does not run, and returns when it is Ready. */
+    /** Starts a node that does not run, and returns when it is Ready, or must wait for others. */
     void start(ClusterState cluster, NodeState node) {
         LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
         configure(cluster, networkBridge).andThen(start(cluster, networkBridge)).accept(node);
+        if (cluster.replicated() && lacksMajority(cluster, networkBridge)) {
+            say.accept(node.name() + " waits for a majority of the control nodes");
+            return;
+        }
         new NodeStart(directory, new NodeProcess(directory, cluster, node, networkBridge), node, say).await();
+    }
+
+    /** A second or fourth control node has no vote. */
+    private boolean lacksMajority(ClusterState cluster, LocalNetworkBridge networkBridge) {
+        long running = cluster.controlNodes().stream()
+                .filter(node -> new NodeProcess(directory, cluster, node, networkBridge).isAttended())
+                .count();
+        return running < (Math.min(cluster.controlNodes().size(), MOST_VOTERS) + 1) / 2;
     }
 
     ClusterState make(Spec spec) {
@@ -227,8 +241,15 @@ public final class LocalCluster {
             boolean worker = number > spec.controlNodes();
             nodes.add(new NodeState("node-" + number, LocalNetworkBridge.nodeAddress(subnet, number), number, worker));
         }
-        ClusterState cluster =
-                new ClusterState(id, subnet, spec.isolated(), spec.runtime(), spec.database(), nodes, spec.network());
+        ClusterState cluster = new ClusterState(
+                id,
+                subnet,
+                spec.isolated(),
+                spec.runtime(),
+                spec.database(),
+                nodes,
+                spec.network(),
+                spec.database().equals("embedded") && spec.nodes() > 1);
         cluster.write(directory.state());
         return cluster;
     }

@@ -37,10 +37,11 @@ public final class LocalNode {
         process().stop();
     }
 
-    /** Simulates a power failure: disconnects the node, and ends JVM, runtime and containers at once. */
+    /** Simulates a power failure: disconnects the node, and ends JVM, database, runtime and containers at once. */
     public void kill() {
         bridge.plug(node, false);
         process().kill();
+        killDatabase();
         new NodeCleanup(directory, cluster, node).stop();
     }
 
@@ -53,6 +54,21 @@ public final class LocalNode {
     /** Kills only the JVM, with SIGKILL. Its runtime, containers and watchdog keep running. */
     public void crash() {
         process().signal("KILL");
+    }
+
+    /** Kills its embedded database with SIGKILL, if it has one. A running node starts it again. */
+    public void killDatabase() {
+        new NodeCleanup(directory, cluster, node).killDatabase();
+    }
+
+    /** Stops its embedded database in order, if it has one. A running node starts it again. */
+    public void stopDatabase() {
+        new NodeCleanup(directory, cluster, node).stopDatabase();
+    }
+
+    /** Deletes the database and the log of a node that does not run, as the replacement of a disk does. */
+    public void wipe() {
+        new NodeCleanup(directory, cluster, node).deleteDatabase();
     }
 
     /** Kills containers of its pods with SIGKILL. @param ids as the runtime knows them */

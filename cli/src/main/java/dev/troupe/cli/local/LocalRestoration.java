@@ -67,7 +67,9 @@ public final class LocalRestoration {
         try {
             NodeState node = cluster.nodes().getFirst();
             local.configure(cluster, bridge).accept(node);
-            return run(commandLine(bridge, node, source));
+            String report = run(commandLine(bridge, node, source));
+            LocalRecovery.followOnly(directory, cluster, node);
+            return report;
         } finally {
             cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, bridge).stop());
             bridge.remove();

@@ -69,6 +69,30 @@ final class NodeCleanup {
         }
     }
 
+    /** Ends the embedded database with SIGKILL. */
+    void killDatabase() {
+        try {
+            EmbeddedPostgres.killRunning(database());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot kill the database of " + node.name(), e);
+        }
+    }
+
+    /** Stops the embedded database in order. */
+    void stopDatabase() {
+        try {
+            EmbeddedPostgres.stopRunning(database());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot stop the database of " + node.name(), e);
+        }
+    }
+
+    /** Deletes the embedded database and the log. */
+    void deleteDatabase() {
+        stopDatabase();
+        LocalCluster.deleteTree(database());
+    }
+
     /** Removes their files. */
     void purge() {
         try {

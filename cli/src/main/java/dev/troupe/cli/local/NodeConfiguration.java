@@ -6,6 +6,7 @@ import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.persistence.replication.ReplicationSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -122,6 +123,16 @@ final class NodeConfiguration {
             settings.put("troupe.persistence.database", database.jdbcUrl());
             settings.put("troupe.persistence.user", database.user());
             settings.put("troupe.persistence.password", database.password());
+        }
+        if (cluster.replicated() && cluster.controlNodes().size() > 1) {
+            // The first node founds the journal. Later it knows the others by itself.
+            settings.put(ReplicationSettings.START, true);
+            settings.put(
+                    "troupe.persistence.replication.join",
+                    cluster.controlNodes().stream()
+                            .filter(other -> node.number() > 1 && !other.equals(node))
+                            .map(other -> other.address() + ':' + ReplicationSettings.USUAL_PORT)
+                            .toList());
         }
         if (cluster.nodes().size() > 1) {
             settings.put("troupe.cluster.shared-address", cluster.apiAddress());

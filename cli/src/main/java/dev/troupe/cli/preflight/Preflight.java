@@ -1,5 +1,6 @@
 package dev.troupe.cli.preflight;
 
+import dev.troupe.persistence.replication.ReplicationSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,7 @@ public final class Preflight {
             checks.add(PreflightChecks.processors(PreflightChecks.CONTROL_PROCESSORS));
             checks.add(PreflightChecks.memory(PreflightChecks.CONTROL_MEMORY_MEBIBYTES));
             checks.add(PreflightChecks.port(node.apiPort()));
+            checks.add(PreflightChecks.portOf("the replicated journal", ReplicationSettings.USUAL_PORT));
         }
         checks.add(PreflightChecks.port(AGENT_PORT));
         checks.add(PreflightChecks.port(CLUSTER_PORT));

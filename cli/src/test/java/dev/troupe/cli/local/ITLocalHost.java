@@ -24,7 +24,8 @@ class ITLocalHost {
             "simulated",
             "jdbc:postgresql://nowhere/none",
             List.of(ONE, TWO, THREE),
-            LocalNetwork.USUAL);
+            LocalNetwork.USUAL,
+            false);
     private final LocalNetworkBridge bridge = new LocalNetworkBridge(cluster);
 
     @BeforeEach

@@ -132,7 +132,8 @@ class ITLocalNat {
                 "simulated",
                 "jdbc:postgresql://nowhere/none",
                 List.of(ONE, TWO),
-                LocalNetwork.USUAL);
+                LocalNetwork.USUAL,
+                false);
         private final LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
 
         public static void main(String... firewall) {

@@ -70,7 +70,7 @@ class LocalNetworkTest {
         Path file = folder.resolve("cluster.json");
         String url = "jdbc:postgresql://db/troupe?password=secret";
         ClusterState cluster =
-                new ClusterState("abcdef", UNDERLAY, true, "simulated", url, List.of(), LocalNetwork.USUAL);
+                new ClusterState("abcdef", UNDERLAY, true, "simulated", url, List.of(), LocalNetwork.USUAL, false);
         cluster.write(file);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");

@@ -43,7 +43,7 @@ class ArchitectureTest {
             Map.entry("authorization", "authentication rbac httpserver"),
             Map.entry("certificates", "authorization"),
             Map.entry("kubeletapi", "authorization"),
-            Map.entry("persistence", "protocol host"),
+            Map.entry("persistence", "pki"),
             Map.entry("resource", "controller customresource rbac"),
             Map.entry("admission", "authorization conversion resource"),
             Map.entry("apiserver", "admission kubeletapi"),

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -56,7 +57,7 @@ public final class NodeJoinHandler implements NodeJoinService {
      * @param name of this JVM's node
      * @param address at which others reach it
      * @param podSubnet its part of the pod network
-     * @param database for further control nodes; its URL is {@code embedded} if there cannot be any
+     * @param control prepares the journal for a further control node, and returns its secrets; may block
      * @param authority with its key
      * @param apiNames in the API's certificate
      */
@@ -64,7 +65,7 @@ public final class NodeJoinHandler implements NodeJoinService {
             String name,
             String address,
             String podSubnet,
-            NodeCredentials.Control database,
+            Supplier<NodeCredentials.Control> control,
             CertificateAuthority authority,
             Set<String> apiNames,
             ObjectClient objects,
@@ -112,7 +113,7 @@ public final class NodeJoinHandler implements NodeJoinService {
                 number,
                 settings.podRange().subnet(number).toString(),
                 settings.network(),
-                request.control() ? parts.database() : null);
+                request.control() ? parts.control().get() : null);
     }
 
     /** A machine without a subnet has no Node object that could show the problem, so an event does. */
@@ -196,14 +197,6 @@ public final class NodeJoinHandler implements NodeJoinService {
                     "Forbidden",
                     "this token lets workers join, but not control nodes; make one with"
                             + " `troupe token create --control-plane --print-join-command`");
-        }
-        if (parts.database().databaseUrl().equals("embedded")) {
-            throw refused(
-                    CONFLICT,
-                    "Conflict",
-                    "this cluster keeps its journal in a database embedded in the node " + parts.name()
-                            + ", so it can have no second control node; clusters that were made with"
-                            + " `troupe init --database jdbc:postgresql://…` can");
         }
     }
 

@@ -29,6 +29,7 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
     private final String node;
     private final LocalNodeLease lease;
     private final LeaseSettings settings;
+    private final Electorate electorate;
     private final LongConsumer renewed;
     private final Cluster cluster;
     private final ActorRef<NodeLeaseVoter.Renewed> answers;
@@ -70,9 +71,9 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
      * @param renewed receives the remaining nanoseconds of the lease at each renewal
      */
     public static Behavior<Command> create(
-            String node, LocalNodeLease lease, LeaseSettings settings, LongConsumer renewed) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new NodeLeaseRenewer(context, timers, node, lease, settings, renewed)));
+            String node, LocalNodeLease lease, LeaseSettings settings, Electorate electorate, LongConsumer renewed) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new NodeLeaseRenewer(context, timers, node, lease, settings, electorate, renewed)));
     }
 
     private NodeLeaseRenewer(
@@ -81,11 +82,13 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
             String node,
             LocalNodeLease lease,
             LeaseSettings settings,
+            Electorate electorate,
             LongConsumer renewed) {
         super(context);
         this.node = node;
         this.lease = lease;
         this.settings = settings;
+        this.electorate = electorate;
         this.renewed = renewed;
         this.cluster = Cluster.get(context.getSystem());
         this.answers = context.messageAdapter(NodeLeaseVoter.Renewed.class, yes -> new Answer(yes.number()));
@@ -158,6 +161,6 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
                     && member.status() != MemberStatus.removed();
             count += counts && member.hasRole(CONTROL_ROLE) ? 1 : 0;
         }
-        return Math.max(1, count);
+        return Math.max(1, electorate.size(count));
     }
 }

@@ -33,6 +33,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     private final WorkerHeartbeats workers;
     private final NodeLeaseRenewals renewals;
     private final FencedNodes fences;
+    private final Electorate electorate;
 
     /** Messages of this actor. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -79,8 +80,10 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
             ActorContext<Command> context,
             WorkerHeartbeats workers,
             NodeLeaseRenewals renewals,
+            Electorate electorate,
             Duration fenceLasting) {
         super(context);
+        this.electorate = electorate;
         this.workers = workers;
         this.renewals = renewals;
         this.fences = new FencedNodes(fenceLasting, System::nanoTime);
@@ -93,8 +96,9 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
      * @param renewals records the renewals that were agreed to
      */
     public static Behavior<Command> create(
-            LeaseSettings settings, WorkerHeartbeats workers, NodeLeaseRenewals renewals) {
-        return Behaviors.setup(context -> new NodeLeaseVoter(context, workers, renewals, settings.fenceLasting()));
+            LeaseSettings settings, WorkerHeartbeats workers, NodeLeaseRenewals renewals, Electorate electorate) {
+        return Behaviors.setup(
+                context -> new NodeLeaseVoter(context, workers, renewals, electorate, settings.fenceLasting()));
     }
 
     @Override
@@ -120,9 +124,11 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
             case WorkerLeft left -> workers.left(left.node());
             case Fence fence -> {
                 fences.set(fence.node());
-                fence.replyTo()
-                        .tell(new Fenced(
-                                fence.node(), cluster.selfMember().address().toString()));
+                if (electorate.votes()) {
+                    fence.replyTo()
+                            .tell(new Fenced(
+                                    fence.node(), cluster.selfMember().address().toString()));
+                }
             }
             case Unfence unfence -> fences.remove(unfence.node());
         }
@@ -131,7 +137,9 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
 
     private void agree(String node, long number, ActorRef<Renewed> replyTo) {
         renewals.agreed(node);
-        replyTo.tell(new Renewed(number));
+        if (electorate.votes()) {
+            replyTo.tell(new Renewed(number));
+        }
     }
 
     /** If others cannot reach a node, it will soon be replaced, even if this node can still reach it. */

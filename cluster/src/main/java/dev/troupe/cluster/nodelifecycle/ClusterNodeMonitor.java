@@ -1,5 +1,8 @@
 package dev.troupe.cluster.nodelifecycle;
 
+import dev.troupe.cluster.failover.Failover;
+import dev.troupe.cluster.failover.MachineProbes;
+import dev.troupe.cluster.lease.Electorate;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.NodeLeaseVoter;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
@@ -42,6 +45,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
     private final WorkerHeartbeats workers;
     private final LeaseSettings settings;
     private final InstantSource clock;
+    private final Electorate electorate;
     private final MemberDepartures departures;
     private final Map<String, State> states = new HashMap<>();
     private final Map<String, Fencing> fencings = new HashMap<>();
@@ -52,13 +56,23 @@ final class ClusterNodeMonitor implements NodeMonitor {
     private record State(boolean acting, NodeReachability reachability, boolean fenced) {}
 
     ClusterNodeMonitor(
-            Cluster cluster, NodeLease lease, WorkerHeartbeats workers, LeaseSettings settings, InstantSource clock) {
+            Cluster cluster,
+            NodeLease lease,
+            WorkerHeartbeats workers,
+            LeaseSettings settings,
+            Failover failover,
+            InstantSource clock) {
+        this.electorate = failover;
         this.cluster = cluster;
         this.lease = lease;
         this.workers = workers;
         this.settings = settings;
         this.clock = clock;
-        this.departures = new MemberDepartures(clock.instant(), JOIN_GRACE, settings.restartGrace());
+        this.departures = new MemberDepartures(
+                clock.instant(),
+                JOIN_GRACE,
+                settings.restartGrace(),
+                address -> failover.probes().isRestarting(MachineProbes.socket(address)));
     }
 
     /** @param promises receives the voters' answers */
@@ -70,7 +84,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
     synchronized void promised(NodeLeaseVoter.Fenced fenced) {
         Fencing fencing = fencings.get(fenced.node());
         if (fencing != null) {
-            fencing.promised(fenced.registry(), controlNodes(), System.nanoTime());
+            fencing.promised(fenced.registry(), Math.max(1, electorate.size(controlNodes())), System.nanoTime());
         }
     }
 

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -20,23 +22,26 @@ final class MemberDepartures {
     private final Instant begun;
     private final Duration joinGrace;
     private final Duration restartGrace;
+    private final Predicate<Address> restarting;
     private final Map<String, Departure> departures = new HashMap<>();
 
-    private record Departure(Instant at, boolean graceful) {}
+    private record Departure(Instant at, boolean graceful, Address address) {}
 
     /**
      * @param begun when this node started to watch
      * @param joinGrace how long after that time a missing node may still be joining
      * @param restartGrace how long a node may be away after an orderly shutdown
+     * @param restarting whether the JVM at an address has just ended, on a machine that still answers
      */
-    MemberDepartures(Instant begun, Duration joinGrace, Duration restartGrace) {
+    MemberDepartures(Instant begun, Duration joinGrace, Duration restartGrace, Predicate<Address> restarting) {
+        this.restarting = restarting;
         this.begun = begun;
         this.joinGrace = joinGrace;
         this.restartGrace = restartGrace;
     }
 
     void removed(Member member, MemberStatus before, Instant now) {
-        departures.put(nameOf(member), new Departure(now, before.equals(MemberStatus.exiting())));
+        departures.put(nameOf(member), new Departure(now, before.equals(MemberStatus.exiting()), member.address()));
     }
 
     void present(Member member) {
@@ -71,7 +76,7 @@ final class MemberDepartures {
     NodeReachability presence(String node, ClusterEvent.CurrentClusterState state, Instant now) {
         for (Member member : state.getMembers()) {
             if (member.hasRole(NAME_ROLE + node)) {
-                return state.getUnreachable().contains(member) ? NodeReachability.LOST : NodeReachability.HERE;
+                return state.getUnreachable().contains(member) ? silent(member.address()) : NodeReachability.HERE;
             }
         }
         Departure departure = departures.get(node);
@@ -82,6 +87,10 @@ final class MemberDepartures {
             return now.isBefore(begun.plus(FIRST_CONTACT)) ? NodeReachability.AWAY : NodeReachability.LOST;
         }
         boolean expected = departure.graceful() && now.isBefore(departure.at().plus(restartGrace));
-        return expected ? NodeReachability.AWAY : NodeReachability.LOST;
+        return expected ? NodeReachability.AWAY : silent(departure.address());
+    }
+
+    private NodeReachability silent(Address address) {
+        return restarting.test(address) ? NodeReachability.AWAY : NodeReachability.LOST;
     }
 }

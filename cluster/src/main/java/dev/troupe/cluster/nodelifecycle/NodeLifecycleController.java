@@ -5,6 +5,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
 import dev.troupe.cluster.nodelifecycle.plan.Brake;
@@ -71,10 +72,14 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
 
     /** Creates the actor that follows the nodes, with a child that follows the cluster's membership. */
     public static Behavior<ReconcileLoop.Message> create(
-            Controller.Context context, LeaseSettings settings, NodeLease own, WorkerHeartbeats workers) {
+            Controller.Context context,
+            LeaseSettings settings,
+            NodeLease own,
+            WorkerHeartbeats workers,
+            Failover failover) {
         return Behaviors.setup(actor -> {
-            ClusterNodeMonitor monitor =
-                    new ClusterNodeMonitor(Cluster.get(actor.getSystem()), own, workers, settings, context.clock());
+            ClusterNodeMonitor monitor = new ClusterNodeMonitor(
+                    Cluster.get(actor.getSystem()), own, workers, settings, failover, context.clock());
             ActorRef<ReconcileLoop.Message> self = actor.getSelf();
             actor.spawn(MembershipListener.create(monitor, context.feed(), self), "membership");
             return ReconcileLoop.create(

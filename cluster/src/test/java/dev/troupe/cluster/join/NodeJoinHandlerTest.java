@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -59,7 +60,9 @@ class NodeJoinHandlerTest {
                         "k01",
                         "192.0.2.1",
                         range.subnet(1).toString(),
-                        new NodeCredentials.Control("KEY", database, "troupe", "secret"),
+                        () -> database.equals("embedded")
+                                ? NodeCredentials.Control.replicated("KEY", List.of("192.0.2.1:25521"))
+                                : new NodeCredentials.Control("KEY", database, "troupe", "secret"),
                         authority,
                         Set.of("api", "k01", "kubernetes", "192.0.2.1", "192.0.2.99", "10.96.0.1", "127.0.0.1"),
                         cluster,
@@ -154,12 +157,15 @@ class NodeJoinHandlerTest {
     }
 
     @Test
-    void embeddedDatabaseServesOneControlNodeOnly() {
+    void onlyControlNodesLearnTheMembersOfAReplicatedJournal() {
         NodeJoinHandler embedded = nodes("10.17.0.0/16", "embedded");
-        assertRefused(
-                () -> embedded.admit(request("k02", "192.0.2.2", "control"), CONTROL_TOKEN),
-                409,
-                "embedded in the node");
+        NodeCredentials.Control control =
+                Objects.requireNonNull(embedded.admit(request("k03", "192.0.2.3", "control"), CONTROL_TOKEN)
+                        .control());
+        assertThat(control.members()).containsExactly("192.0.2.1:25521");
+        assertThat(control.databaseUrl())
+                .as("with which an older version would found a cluster")
+                .isNotEqualTo("embedded");
         assertThat(embedded.admit(request("k02", "192.0.2.2", "worker"), WORKER_TOKEN)
                         .number())
                 .isEqualTo(2);

@@ -17,7 +17,10 @@ import org.flywaydb.core.Flyway;
  */
 public final class Migrations {
     /** The version of the newest file under {@code migrations/}; a test compares. */
-    static final int NEWEST = 8;
+    static final int NEWEST = 9;
+
+    /** Versions of Troupe that do not know this schema would write to a member's database directly. */
+    public static final int REPLICATED = 9;
 
     /** Versions of Troupe that know this schema can run beside this one. */
     static final int OLDEST_BESIDE = 6;
@@ -45,19 +48,33 @@ public final class Migrations {
     }
 
     /** The newest schema whose upgrade is finished; 0 if there is none. */
-    static int finished(DataSource database) throws SQLException {
+    public static int finished(DataSource database) throws SQLException {
         return number(
                 database,
                 "SELECT to_regclass('finished_upgrade') IS NOT NULL",
                 "SELECT COALESCE(max(schema_version), 0) FROM finished_upgrade");
     }
 
+    /** The newest schema of a database. */
+    public static int stored(DataSource database) throws SQLException {
+        return number(
+                database,
+                "SELECT to_regclass('troupe_schema_history') IS NOT NULL",
+                "SELECT max(version::int) FROM troupe_schema_history WHERE success");
+    }
+
     /** Prevents versions that do not know this schema from starting. */
     static void finish(DataSource database) throws SQLException {
-        try (Connection connection = database.getConnection();
-                Statement statement = connection.createStatement()) {
+        try (Connection connection = database.getConnection()) {
+            finish(connection, NEWEST);
+        }
+    }
+
+    /** Prevents versions that do not know a schema from starting. */
+    public static void finish(Connection connection, int schema) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
             statement.executeUpdate(
-                    "INSERT INTO finished_upgrade (schema_version) VALUES (" + NEWEST + ") ON CONFLICT DO NOTHING");
+                    "INSERT INTO finished_upgrade (schema_version) VALUES (" + schema + ") ON CONFLICT DO NOTHING");
         }
     }
 

@@ -34,8 +34,15 @@ final class KeyRing {
         this.master = master;
     }
 
+    /** Reads all keys. Synchronized, so that a slow caller does not bring older ones back. */
+    synchronized void load() throws SQLException {
+        try (Connection connection = database.pooled()) {
+            keys = read(connection);
+        }
+    }
+
     /** Reads all keys; creates the first one. */
-    void load() throws SQLException {
+    void loadOrCreate() throws SQLException {
         try (Connection connection = database.pooled()) {
             Keys read = read(connection);
             if (read.newest().isEmpty()) {
@@ -44,6 +51,12 @@ final class KeyRing {
             }
             keys = read;
         }
+    }
+
+    /** A key that is not stored yet. */
+    RowCipher.NewKey newKey() {
+        String id = HexFormat.of().formatHex(Aes.random(ID_BYTES));
+        return new RowCipher.NewKey(id, master.wrap(id, Aes.newKey()));
     }
 
     /** Creates a key for new rows. */
@@ -82,8 +95,8 @@ final class KeyRing {
         try (Statement lock = connection.createStatement()) {
             lock.execute("LOCK TABLE troupe_secret_key IN EXCLUSIVE MODE");
             if (!first || read(connection).newest().isEmpty()) {
-                String id = HexFormat.of().formatHex(Aes.random(ID_BYTES));
-                add(connection, id, master.wrap(id, Aes.newKey()));
+                RowCipher.NewKey key = newKey();
+                add(connection, key.id(), key.wrapped());
             }
             connection.commit();
         } finally {

@@ -4,7 +4,11 @@ import dev.troupe.api.Resources;
 import dev.troupe.persistence.database.Database;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,10 +35,23 @@ public final class RowCipher {
         this.keys = keys;
     }
 
-    /** Reads the cluster's keys, and creates the first one. */
-    public static RowCipher open(Database database, KeyEncryptionKey master) throws SQLException {
+    /**
+     * Reads the cluster's keys.
+     *
+     * @param mayCreate whether to create a key if none is usable; other members of a replicated journal would not have it
+     */
+    public static RowCipher open(Database database, KeyEncryptionKey master, boolean mayCreate) throws SQLException {
         KeyRing keys = new KeyRing(database, master);
-        keys.load();
+        if (mayCreate) {
+            keys.loadOrCreate();
+        } else {
+            keys.load();
+        }
+        if (keys.newest().isEmpty()) {
+            throw new SQLException(
+                    "cannot read the cluster's keys for Secrets: troupe.persistence.secrets-key-file must"
+                            + " contain the same key on all control nodes");
+        }
         return new RowCipher(keys);
     }
 
@@ -115,10 +132,36 @@ public final class RowCipher {
 
     /** Encrypts new rows with a new key. */
     public void rotate() throws SQLException {
+        ring().rotate();
+    }
+
+    /** A key, encrypted as in the database. */
+    public record NewKey(String id, byte[] wrapped) {}
+
+    /** Makes a key for {@link #addNewest}. */
+    public NewKey newKey() throws SQLException {
+        return ring().newKey();
+    }
+
+    /** Stores a key as the newest one, even if its maker's clock is behind. */
+    public static void addNewest(Connection connection, String id, byte[] wrapped, Instant created)
+            throws SQLException {
+        try (PreparedStatement insert =
+                connection.prepareStatement("INSERT INTO troupe_secret_key (id, wrapped, created)"
+                        + " SELECT ?, ?, greatest(?, max(created) + interval '1 millisecond') FROM troupe_secret_key"
+                        + " ON CONFLICT DO NOTHING")) {
+            insert.setString(1, id);
+            insert.setBytes(2, wrapped);
+            insert.setObject(3, created.atOffset(ZoneOffset.UTC));
+            insert.executeUpdate();
+        }
+    }
+
+    private KeyRing ring() throws SQLException {
         if (keys == null) {
             throw new SQLException("Secrets are not encrypted: troupe.persistence.secrets-key-file is not set");
         }
-        keys.rotate();
+        return keys;
     }
 
     /** All keys by their ids, in clear text. */

@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     private final JournalReader reader;
     private final Continuity continuity;
     private final Executor readers;
-    private final RevisionReader heads;
+    private volatile Supplier<CompletableFuture<Long>> committedHead;
     private final long patienceNanos;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final AtomicLong announced = new AtomicLong();
@@ -83,7 +84,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         this.reader = reader;
         this.continuity = continuity;
         this.readers = readers;
-        this.heads = new RevisionReader(reader, readers);
+        this.committedHead = new RevisionReader(reader, readers)::committedHead;
         this.patienceNanos = settings.holePatience().toNanos();
         this.thread = Thread.ofPlatform().daemon().name("troupe-feed").unstarted(this::run);
     }
@@ -120,10 +121,15 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         FeedMetrics.started(this);
     }
 
-    /** Receives the rows of this node's own writer, which has already updated {@link LatestEntries}. */
+    /** Receives rows that this node has stored. The caller has already updated {@link LatestEntries}. */
     public void committedHere(List<CommittedRow> rows) {
         known(rows);
         tasks.add(() -> accept(rows));
+    }
+
+    /** From now on {@link #catchUp} asks this for the head, and not the database. The database must have its rows by then. */
+    public void catchUpBy(Supplier<CompletableFuture<Long>> head) {
+        committedHead = head;
     }
 
     /** Receives rows that another node has pushed. */
@@ -189,7 +195,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
 
     @Override
     public CompletionStage<Long> catchUp() {
-        return heads.committedHead().thenCompose(head -> {
+        return committedHead.get().thenCompose(head -> {
             announce(head);
             return view.await(head).thenApply(reached -> head);
         });

@@ -1,6 +1,7 @@
 package dev.troupe.persistence.history;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.protocol.history.CompactionResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,8 @@ import org.slf4j.LoggerFactory;
 /** Regularly compacts everything older than the retention. If several nodes try, the first one does it. */
 public final class CompactionTimer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionTimer.class);
+
+    private static final long RETRY_SECONDS = 10;
 
     private final JournalHistory history;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -36,8 +39,29 @@ public final class CompactionTimer implements AutoCloseable {
         }
     }
 
+    /** Compacts this node's database in the background, as far as another member of a replicated journal has asked. */
+    public void follow(long revision) {
+        if (revision > 0) {
+            followAfter(0, revision);
+        }
+    }
+
+    private synchronized void followAfter(long seconds, long revision) {
+        Runnable compaction = () -> {
+            try {
+                history.compactHere(revision);
+            } catch (RuntimeException e) {
+                LOG.info("cannot compact the history up to revision {} yet: {}", revision, Failures.text(e));
+                followAfter(RETRY_SECONDS, revision);
+            }
+        };
+        if (!thread.isShutdown()) {
+            thread.schedule(compaction, seconds, TimeUnit.SECONDS);
+        }
+    }
+
     @Override
-    public void close() {
+    public synchronized void close() {
         thread.shutdownNow();
     }
 }

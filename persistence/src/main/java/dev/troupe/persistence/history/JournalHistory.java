@@ -15,6 +15,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
+import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
@@ -25,6 +26,7 @@ import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,12 +34,14 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.zip.CRC32C;
 
 /** The cluster's history, read from the journal. */
 public final class JournalHistory implements ClusterHistory {
@@ -57,6 +61,7 @@ public final class JournalHistory implements ClusterHistory {
     private final HistorySettings settings;
     private final Compactor compactor;
     private final Semaphore readers = new Semaphore(READERS);
+    private volatile Replicas replicas = Replicas.NONE;
 
     /**
      * @param feed this node's view, which verification compares with the journal
@@ -77,6 +82,11 @@ public final class JournalHistory implements ClusterHistory {
         this.feed = feed;
         this.settings = settings;
         this.compactor = new Compactor(database, reader, settings.batchRows(), waitingWrites);
+    }
+
+    /** From now on, this node's database is one of several. */
+    public void replicate(Replicas others) {
+        replicas = others;
     }
 
     /** An operation on a snapshot. */
@@ -150,7 +160,29 @@ public final class JournalHistory implements ClusterHistory {
     public VerificationResult verify(Consumer<VerificationError> each) {
         await(feed.catchUp());
         ChangeFeed.Listing listing = feed.everything();
-        return reading(snapshot -> new Verification(snapshot, listing, each).run());
+        VerificationResult own = reading(snapshot -> new Verification(snapshot, listing, each).run());
+        Replicas.MemberVerdict members = replicas.compare(each);
+        return own.withMembers(members.compared(), members.different());
+    }
+
+    /** A checksum of all objects at a revision. It leaves out the content of Secrets, which members erase at different times. */
+    public long digest(long revision) {
+        return reading(snapshot -> {
+            index(snapshot).requireState(revision);
+            long[] digest = {0};
+            new StateAt(snapshot, revision, Set.of()).read(row -> {
+                CRC32C sum = new CRC32C();
+                sum.update((row.persistenceId() + ' ' + row.ordering()).getBytes(StandardCharsets.UTF_8));
+                sum.update(row.persistenceId().startsWith(RowCipher.SECRETS) ? new byte[0] : row.payload());
+                digest[0] += sum.getValue();
+            });
+            return digest[0];
+        });
+    }
+
+    @Override
+    public Optional<JournalMembers> members() {
+        return replicas.members();
     }
 
     private static void await(CompletionStage<Long> stage) {
@@ -185,6 +217,11 @@ public final class JournalHistory implements ClusterHistory {
     @Override
     public CompactionResult compact(long revision) {
         reading(snapshot -> revisionAt(snapshot, new PointInTime.Revision(revision)));
+        replicas.compact(revision);
+        return compactHere(revision);
+    }
+
+    CompactionResult compactHere(long revision) {
         try {
             return compactor.compact(revision);
         } catch (SQLException e) {
@@ -231,7 +268,7 @@ public final class JournalHistory implements ClusterHistory {
     public long rotateSecretKey() {
         try (Connection connection = database.dedicated();
                 Statement statement = connection.createStatement()) {
-            cipher.rotate();
+            replicas.rotateKey(cipher);
             statement.execute("NOTIFY " + RevisionListener.KEYS);
             return sweep().run();
         } catch (SQLException e) {
@@ -240,6 +277,7 @@ public final class JournalHistory implements ClusterHistory {
     }
 
     private <T> T reading(Reading<T> reading) {
+        replicas.catchUp();
         if (!readers.tryAcquire()) {
             throw ApiException.tooManyRequests(
                     "only " + READERS + " clients can read history at the same time", RETRY_AFTER_SECONDS);

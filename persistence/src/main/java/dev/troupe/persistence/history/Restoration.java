@@ -97,16 +97,21 @@ public final class Restoration {
     public static Restored rewind(PersistenceSettings settings, PointInTime moment, Path copy)
             throws IOException, SQLException {
         return within(settings, database -> {
-            if (Files.exists(copy)) {
-                throw new FileAlreadyExistsException(copy.toString());
-            }
-            try (Snapshot snapshot = Snapshot.open(database, RowCipher.NONE)) {
-                DurableFiles.write(copy, DurableFiles.Access.PRIVATE, out -> writeBackup(snapshot, out));
-            }
+            backUp(database, copy);
             try (InputStream backup = new BufferedInputStream(Files.newInputStream(copy))) {
                 return restore(database, settings, backup, new Options(Map.of(), true, moment));
             }
         });
+    }
+
+    /** Writes a backup of a stopped cluster's database to a new file. */
+    public static void backUp(Database database, Path file) throws IOException, SQLException {
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        try (Snapshot snapshot = Snapshot.open(database, RowCipher.NONE)) {
+            DurableFiles.write(file, DurableFiles.Access.PRIVATE, out -> writeBackup(snapshot, out));
+        }
     }
 
     private static void writeBackup(Snapshot snapshot, OutputStream out) throws IOException {
@@ -131,6 +136,7 @@ public final class Restoration {
             if (head < begins) {
                 mark(connection, head, begins);
             }
+            execute(connection, "TRUNCATE troupe_log_position"); // no log continues into the next era
             execute(connection, "NOTIFY troupe_head, '" + Math.max(head, begins) + "'");
             connection.commit();
         }
@@ -138,11 +144,12 @@ public final class Restoration {
 
     /** Work on a database whose cluster does not run. */
     @FunctionalInterface
-    private interface Work {
-        Restored run(Database database) throws IOException, SQLException;
+    public interface Work<T> {
+        T run(Database database) throws IOException, SQLException;
     }
 
-    private static Restored within(PersistenceSettings settings, Work work) throws IOException, SQLException {
+    /** Runs work on the configured database; starts and stops the embedded one. */
+    public static <T> T within(PersistenceSettings settings, Work<T> work) throws IOException, SQLException {
         if (!settings.isEmbedded()) {
             return within(
                     new DatabaseAddress(settings.database(), settings.user(), settings.password()), settings, work);
@@ -154,7 +161,7 @@ public final class Restoration {
         }
     }
 
-    private static Restored within(DatabaseAddress address, PersistenceSettings settings, Work work)
+    private static <T> T within(DatabaseAddress address, PersistenceSettings settings, Work<T> work)
             throws IOException, SQLException {
         try (Database database = new Database(() -> address, settings.connectTimeout(), settings.connections())) {
             database.migrate(settings.startTimeout());
@@ -174,7 +181,7 @@ public final class Restoration {
                         + "; --force replaces it permanently");
             }
             restoreKeys(connection, settings, reader.keys(), options.keys());
-            execute(connection, "TRUNCATE event_journal, event_tag, snapshot, troupe_restoration");
+            execute(connection, "TRUNCATE event_journal, event_tag, snapshot, troupe_restoration, troupe_log_position");
             // Once for all rows instead of once per row.
             execute(connection, "ALTER TABLE event_journal DISABLE TRIGGER keep_live_objects");
             long rows = insert(connection, reader);

@@ -48,10 +48,22 @@ public final class SecretSweeper implements AutoCloseable {
         }
     }
 
-    /** Receives the rows that this node has committed. */
+    /** Another node has added a key. */
+    public synchronized void keyChanged() {
+        if (!thread.isShutdown()) {
+            thread.execute(this::sweepAll);
+        }
+    }
+
+    /** Whether a row is the deletion of a Secret. */
+    public static boolean deletesSecret(CommittedRow row) {
+        return row.type() == ChangeType.DELETED && row.persistenceId().startsWith(RowCipher.SECRETS);
+    }
+
+    /** Receives the rows that this node has stored. */
     public void committed(List<CommittedRow> rows) {
         for (CommittedRow row : rows) {
-            if (row.type() == ChangeType.DELETED && row.persistenceId().startsWith(RowCipher.SECRETS)) {
+            if (deletesSecret(row)) {
                 deleted(row.persistenceId());
             }
         }
@@ -88,7 +100,7 @@ public final class SecretSweeper implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         thread.shutdownNow();
     }
 }

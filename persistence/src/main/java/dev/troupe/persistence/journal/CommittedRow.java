@@ -3,6 +3,9 @@ package dev.troupe.persistence.journal;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.trace.Tracing;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +45,21 @@ public record CommittedRow(
         return persistenceId.isEmpty();
     }
 
-    /** The row that this node's own writer has just committed. */
-    static CommittedRow of(PendingRow row, long revision) {
+    /** The rows that this node's own writer has just committed. Sets the revisions of their entries. */
+    public static List<CommittedRow> ofOwn(List<PendingRow> rows, long first) {
+        List<CommittedRow> committed = new ArrayList<>(rows.size());
+        for (PendingRow row : rows) {
+            long revision = first + committed.size();
+            if (row.event() instanceof JournalEntry entry) {
+                entry.committedAt(revision);
+                Tracing.committed(revision, entry.traceparent());
+            }
+            committed.add(of(row, revision));
+        }
+        return committed;
+    }
+
+    private static CommittedRow of(PendingRow row, long revision) {
         return row.event() instanceof JournalEntry entry
                 ? new CommittedRow(revision, row.persistenceId(), row.sequenceNumber(), entry.type(), entry.object())
                 : new CommittedRow(revision, row.persistenceId(), row.sequenceNumber(), null, null);

@@ -42,7 +42,7 @@ public abstract sealed class JournalException extends RuntimeException {
 
         private final boolean undecided;
 
-        Unavailable(String why, boolean undecided) {
+        public Unavailable(String why, boolean undecided) {
             super("the database is not available: " + why);
             this.undecided = undecided;
         }

@@ -129,23 +129,21 @@ public final class JournalReader {
      * Deletes the events of one persistent actor up to a sequence number. The last of them is only marked as deleted:
      * the newest row of an actor must stay, since the next sequence number and revision depend on it.
      */
-    public void deleteEvents(String persistenceId, long to) throws SQLException {
-        try (Connection connection = database.pooled()) {
-            update(
-                    connection,
-                    "UPDATE event_journal SET deleted = true WHERE persistence_id = ? AND sequence_number ="
-                            + " (SELECT max(sequence_number) FROM event_journal WHERE persistence_id = ?"
-                            + " AND sequence_number <= ?)",
-                    persistenceId,
-                    to);
-            update(
-                    connection,
-                    "DELETE FROM event_journal WHERE persistence_id = ? AND sequence_number <"
-                            + " (SELECT max(sequence_number) FROM event_journal WHERE persistence_id = ?"
-                            + " AND sequence_number <= ?)",
-                    persistenceId,
-                    to);
-        }
+    public static void deleteEvents(Connection connection, String persistenceId, long to) throws SQLException {
+        update(
+                connection,
+                "UPDATE event_journal SET deleted = true WHERE persistence_id = ? AND sequence_number ="
+                        + " (SELECT max(sequence_number) FROM event_journal WHERE persistence_id = ?"
+                        + " AND sequence_number <= ?)",
+                persistenceId,
+                to);
+        update(
+                connection,
+                "DELETE FROM event_journal WHERE persistence_id = ? AND sequence_number <"
+                        + " (SELECT max(sequence_number) FROM event_journal WHERE persistence_id = ?"
+                        + " AND sequence_number <= ?)",
+                persistenceId,
+                to);
     }
 
     private static void update(Connection connection, String sql, String persistenceId, long to) throws SQLException {

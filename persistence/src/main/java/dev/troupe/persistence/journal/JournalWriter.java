@@ -1,51 +1,47 @@
 package dev.troupe.persistence.journal;
 
 import dev.troupe.api.Failures;
-import dev.troupe.persistence.database.Database;
-import dev.troupe.persistence.encryption.RowCipher;
-import dev.troupe.persistence.journal.AppendTransaction.RowRefused;
-import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.trace.Tracing;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes for all persistent actors of this node. One thread commits all writes that arrived during the last transaction
- * as one batch: one fsync for many actors. After the commit it sets the revisions of the events, passes the batch to
- * the listener, and only then acknowledges.
+ * Writes for all persistent actors of this node. One thread stores all writes that arrived during the last commit as one batch:
+ * one fsync for many actors.
  */
 public final class JournalWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
-
-    /** During an outage writes fail immediately, and this is the interval of attempts to reconnect. */
-    private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     private static final Duration BATCH_WAIT = Duration.ofMillis(2);
 
     private final WriteBatches queue;
-    private final AppendTransaction transaction;
-    private final CommitListener listener;
     private final Thread thread;
+
+    /** Held during each batch. Fair, because the writer would otherwise take it again at once. */
+    private final Lock storing = new ReentrantLock(true);
+
+    private volatile BatchStore store;
     private volatile boolean open = true;
     private int inProgress;
-    private volatile long notBefore;
-    private volatile JournalException.@Nullable Unavailable lastFailure;
+    private long began;
+
+    /** Creates the next store. */
+    @FunctionalInterface
+    public interface Successor {
+        BatchStore open() throws IOException, SQLException;
+    }
 
     /**
-     * @param maxBatchRows the maximum number of rows in a transaction, unless a single job has more
+     * @param maxBatchRows the maximum number of rows in a batch, unless a single job has more
      */
-    public JournalWriter(
-            Database database, RowCipher cipher, Continuity continuity, int maxBatchRows, CommitListener listener) {
-        this.transaction = new AppendTransaction(database, cipher, continuity);
+    public JournalWriter(BatchStore store, int maxBatchRows) {
+        this.store = store;
         this.queue = new WriteBatches(maxBatchRows, BATCH_WAIT);
-        this.listener = listener;
         this.thread = Thread.ofPlatform().daemon().name("troupe-journal").start(this::run);
     }
 
@@ -62,10 +58,21 @@ public final class JournalWriter implements AutoCloseable {
         return queue.size();
     }
 
-    /** Why writes fail without an attempt, between two attempts to reconnect; otherwise null. */
+    /** Why writes fail without an attempt; otherwise null. */
     public JournalException.@Nullable Unavailable outage() {
-        JournalException.Unavailable recent = lastFailure;
-        return recent != null && System.nanoTime() - notBefore < 0 ? recent : null;
+        return store.outage();
+    }
+
+    /** Replaces the store between two batches. Writes wait meanwhile. After a failure the present store stays. */
+    public void continueWith(Successor successor) throws IOException, SQLException {
+        storing.lock();
+        try {
+            BatchStore before = store;
+            store = successor.open();
+            before.close();
+        } finally {
+            storing.unlock();
+        }
     }
 
     /** Finishes the batch in progress and fails the others. */
@@ -82,111 +89,37 @@ public final class JournalWriter implements AutoCloseable {
                 batch = queue.take(inProgress);
                 write(batch);
             } catch (InterruptedException e) {
-                break; // closed
+                WriteJob.fail(batch, new JournalException.Unavailable("this node is stopping", true));
+                break;
             } catch (RuntimeException e) {
                 LOG.error("the journal's writer failed", e);
-                JournalException failure = new JournalException.Unavailable(Failures.text(e), true);
-                batch.forEach(job -> job.done().completeExceptionally(failure));
+                WriteJob.fail(batch, new JournalException.Unavailable(Failures.text(e), true));
             }
         }
-        transaction.close();
+        store.close();
         failRest();
     }
 
-    private void write(List<WriteJob> batch) {
-        JournalException.Unavailable outage = outage();
-        if (outage != null) {
-            fail(batch, outage);
-            return;
-        }
+    private void write(List<WriteJob> batch) throws InterruptedException {
+        storing.lock();
         try {
-            commit(batch);
-        } catch (RowRefused e) {
-            writeOneByOne(batch);
-        } catch (JournalException.Unavailable e) {
-            unavailable(batch, e);
+            JournalMetrics.begins(queue.size());
+            began = System.nanoTime();
+            store.write(batch, this::committed);
+        } finally {
+            storing.unlock();
         }
     }
 
-    /** Finds the rows that the database refuses; the others are written. */
-    private void writeOneByOne(List<WriteJob> batch) {
-        Set<String> refused = new HashSet<>();
-        for (int i = 0; i < batch.size(); i++) {
-            WriteJob job = batch.get(i);
-            String id = job.persistenceId();
-            if (refused.contains(id)) {
-                // Later writes of a stale incarnation must not be stored without its earlier ones.
-                job.done()
-                        .completeExceptionally(new JournalException.Refused(
-                                id, job.rows().getFirst().sequenceNumber()));
-                continue;
-            }
-            try {
-                commit(List.of(job));
-            } catch (RowRefused e) {
-                refused.add(id);
-                job.done()
-                        .completeExceptionally(
-                                e.keyExists()
-                                        ? new JournalException.Refused(
-                                                id, job.rows().getFirst().sequenceNumber())
-                                        : new JournalException.Unwritable(id, Failures.text(e)));
-            } catch (JournalException.Unavailable e) {
-                unavailable(List.of(job), e);
-                fail(batch.subList(i + 1, batch.size()), new JournalException.Unavailable("it does not answer", false));
-                return;
-            }
-        }
-    }
-
-    private void commit(List<WriteJob> jobs) throws RowRefused {
-        List<PendingRow> rows = new ArrayList<>();
-        for (WriteJob job : jobs) {
-            rows.addAll(job.rows());
-        }
-        JournalMetrics.begins(queue.size());
-        long began = System.nanoTime();
-        long head = transaction.append(rows);
-        JournalMetrics.committed(rows.size(), System.nanoTime() - began);
+    private void committed(List<WriteJob> jobs) {
+        long now = System.nanoTime();
+        JournalMetrics.committed(
+                jobs.stream().mapToInt(job -> job.rows().size()).sum(), now - began);
+        began = now;
         inProgress = jobs.size() + queue.size();
-        lastFailure = null;
-        Failpoints.afterCommit();
-        long first = head - rows.size() + 1;
-        List<CommittedRow> committed = new ArrayList<>(rows.size());
-        for (int i = 0; i < rows.size(); i++) {
-            PendingRow row = rows.get(i);
-            if (row.event() instanceof JournalEntry entry) {
-                entry.committedAt(first + i);
-                Tracing.committed(first + i, entry.traceparent());
-            }
-            committed.add(CommittedRow.of(row, first + i));
-        }
-        listener.committed(committed, () -> stored(rows, first));
-        for (WriteJob job : jobs) {
-            job.done().complete(null);
-        }
-    }
-
-    private static List<Row> stored(List<PendingRow> rows, long first) {
-        List<Row> stored = new ArrayList<>(rows.size());
-        for (int i = 0; i < rows.size(); i++) {
-            stored.add(rows.get(i).committedAt(first + i));
-        }
-        return stored;
-    }
-
-    private void unavailable(List<WriteJob> jobs, JournalException.Unavailable why) {
-        notBefore = System.nanoTime() + RECONNECT_NANOS;
-        // Nothing of later batches is sent, whatever the outcome of the failed one.
-        lastFailure = why.undecided() ? new JournalException.Unavailable("it does not answer", false) : why;
-        fail(jobs, why);
-    }
-
-    private static void fail(List<WriteJob> jobs, JournalException why) {
-        jobs.forEach(job -> job.done().completeExceptionally(why));
     }
 
     private void failRest() {
-        fail(queue.poll(Integer.MAX_VALUE), new JournalException.Unavailable("this node is stopping", false));
+        WriteJob.fail(queue.poll(Integer.MAX_VALUE), new JournalException.Unavailable("this node is stopping", false));
     }
 }

@@ -31,6 +31,8 @@ public final class Recovery {
     /** The sequence numbers of actors that are between the two steps of their recovery. */
     private final ConcurrentHashMap<String, Long> recovering = new ConcurrentHashMap<>();
 
+    private volatile boolean replicated;
+
     /**
      * @param catchUp brings memory up to the committed head
      * @param informed whether a query would return nothing new, because notifications arrive or the database is
@@ -46,6 +48,11 @@ public final class Recovery {
         this.catchUp = catchUp;
         this.informed = informed;
         this.names = names;
+    }
+
+    /** From now on each recovery waits for the log: another member may have acknowledged writes that this one has not applied. */
+    public void alwaysCatchUp() {
+        replicated = true;
     }
 
     /**
@@ -79,7 +86,7 @@ public final class Recovery {
         if (pending != null) {
             return pending.thenCompose(settled -> lastRow(persistenceId));
         }
-        if (doubtful.contains(persistenceId)) {
+        if (replicated || doubtful.contains(persistenceId)) {
             return catchUp.get().thenCompose(head -> {
                 doubtful.remove(persistenceId);
                 return find(persistenceId);

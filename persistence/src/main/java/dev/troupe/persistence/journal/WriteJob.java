@@ -14,6 +14,17 @@ public record WriteJob(List<PendingRow> rows, CompletableFuture<Void> done) {
         this(rows, new CompletableFuture<>());
     }
 
+    /** Fails it, because its sequence number is not the next one of its name. */
+    public void refuse() {
+        done.completeExceptionally(
+                new JournalException.Refused(persistenceId(), rows.getFirst().sequenceNumber()));
+    }
+
+    /** Fails those of these jobs that are not completed. */
+    public static void fail(List<WriteJob> jobs, JournalException why) {
+        jobs.forEach(job -> job.done().completeExceptionally(why));
+    }
+
     public String persistenceId() {
         return rows.getFirst().persistenceId();
     }

@@ -87,7 +87,7 @@ public final class TroupeJournal extends AsyncWriteJournal {
     @Override
     public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long to) {
         return reading(() -> {
-            persistence.reader().deleteEvents(persistenceId, to);
+            persistence.deleteEvents(persistenceId, to);
             return null;
         });
     }

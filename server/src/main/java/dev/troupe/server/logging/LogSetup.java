@@ -36,6 +36,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         out.setEncoder(encoder);
         out.start();
         new LogLevels(loggers).start(Level.toLevel(System.getProperty(LEVEL), Level.INFO));
+        // Ratis repeats a warning for each attempt to reach a member. Troupe logs that once, with the cause.
+        loggers.getLogger("org.apache.ratis").setLevel(Level.WARN);
         loggers.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(out);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }

@@ -6,7 +6,7 @@ public enum NodeReachability {
     HERE,
     /** This control node has been away itself, and has not heard of the node since. */
     UNKNOWN,
-    /** The node shut down in order and will return; its containers continue. */
+    /** The node shut down in order, or its JVM restarts, and it will return; its containers continue. */
     AWAY,
     /** The node is unreachable, or away without an orderly shutdown or for too long. */
     LOST;

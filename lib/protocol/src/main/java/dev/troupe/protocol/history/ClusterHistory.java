@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -46,7 +47,7 @@ public interface ClusterHistory {
 
     /**
      * Replays every object's events, starting with its first stored object, and compares the result with the rows and
-     * with what this node serves.
+     * with what this node serves. Also compares the members of a replicated journal.
      */
     VerificationResult verify(Consumer<VerificationError> each);
 
@@ -61,6 +62,11 @@ public interface ClusterHistory {
      *     run
      */
     CompactionResult compact(long revision);
+
+    /** The control nodes that replicate the journal; empty if they share one database. Needs no majority. */
+    default Optional<JournalMembers> members() {
+        return Optional.empty();
+    }
 
     /** The keys that encrypt Secrets in the database and in backups, by their ids. */
     Map<String, byte[]> secretKeys();

@@ -8,5 +8,17 @@ package dev.troupe.protocol.history;
  * @param rows the number of replayed rows about objects
  * @param objects the number of compared live objects
  * @param differences the number of differences
+ * @param members how many members of a replicated journal were compared
  */
-public record VerificationResult(long revision, long liveRevision, long rows, long objects, long differences) {}
+public record VerificationResult(
+        long revision, long liveRevision, long rows, long objects, long differences, int members) {
+    /** For a journal that is not replicated. */
+    public VerificationResult(long revision, long liveRevision, long rows, long objects, long differences) {
+        this(revision, liveRevision, rows, objects, differences, 0);
+    }
+
+    /** With the result of a comparison of members. */
+    public VerificationResult withMembers(int compared, int different) {
+        return new VerificationResult(revision, liveRevision, rows, objects, differences + different, compared);
+    }
+}

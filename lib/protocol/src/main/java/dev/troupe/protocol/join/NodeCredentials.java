@@ -63,9 +63,28 @@ public record NodeCredentials(
      * Secrets that make a machine a full control node.
      *
      * @param authorityKey the CA's private key, PKCS#8 in PEM
-     * @param databaseUrl the journal's JDBC URL
+     * @param databaseUrl the journal's JDBC URL, or that of {@link #replicated}
      */
     public record Control(String authorityKey, String databaseUrl, String databaseUser, String databasePassword) {
+        private static final String REPLICATED = "replicated:";
+
+        /**
+         * For a journal in embedded databases. A version of Troupe that cannot replicate refuses to start with this URL; with
+         * {@code embedded} it would found a second cluster.
+         *
+         * @param members {@code host:port} of their logs
+         */
+        public static Control replicated(String authorityKey, List<String> members) {
+            return new Control(authorityKey, REPLICATED + String.join(",", members), "", "");
+        }
+
+        /** The members of a replicated journal; empty for an external database. */
+        public List<String> members() {
+            return databaseUrl.startsWith(REPLICATED)
+                    ? List.of(databaseUrl.substring(REPLICATED.length()).split(",", -1))
+                    : List.of();
+        }
+
         /** Keeps secrets out of logs. */
         @Override
         public String toString() {

@@ -13,7 +13,7 @@ public interface NodeJoinService {
      *
      * @param caller the authenticated user, usually by a bootstrap token
      * @throws ApiException 400 for an invalid request, 403 for a role that the caller's token does not grant, 409 for a
-     *     name in use or a cluster that cannot grow
+     *     name in use
      */
     NodeCredentials admit(JoinRequest request, UserInfo caller);
 

@@ -1,0 +1,78 @@
+package dev.troupe.cluster.failover;
+
+import dev.troupe.persistence.replication.JournalGroup;
+import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.Topic;
+import dev.troupe.persistence.replication.plan.Roles;
+import dev.troupe.protocol.node.LocalNodeLease;
+import dev.troupe.protocol.node.NodeLease;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * The lease under which this node's entities answer. With a replicated journal it lasts 1.5 s, so that others can take over
+ * soon; pods do not depend on it. Otherwise it is the node's lease.
+ */
+public final class EntityLease implements NodeLease {
+    static final long DURATION_MILLIS = 1500;
+    private static final long RENEW_MILLIS = 250;
+
+    private final LocalNodeLease own = new LocalNodeLease(System::nanoTime);
+    private final long created = own.now();
+    private volatile NodeLease current;
+
+    /** Create it after the actor system has its port, because the JVM before this one has ended by then. */
+    public EntityLease(NodeLease node) {
+        this.current = node;
+    }
+
+    @Override
+    public boolean valid() {
+        return current.valid();
+    }
+
+    @Override
+    public long lapsedNanos() {
+        return current.lapsedNanos();
+    }
+
+    /** The node's lease does not count any more. A node that is the only member so far keeps it until the first renewal. */
+    void ownOnly() {
+        current = own;
+    }
+
+    /** Lets this member vote. Its state must be up to date. */
+    void vote(JournalGroup group, TimeoutScale scale) {
+        new EntityLeaseVoter(group::state, scale, own::now, created).answer(group.questions());
+    }
+
+    /** The actor that renews it. */
+    Behavior<Topic.Nothing> renewer(JournalGroup group, long uid, TimeoutScale scale) {
+        return Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(new Topic.Nothing(), Duration.ZERO, scale.millis(RENEW_MILLIS));
+            return Behaviors.receiveMessage(_ -> {
+                renew(group, uid, scale.millis(DURATION_MILLIS));
+                return Behaviors.same();
+            });
+        });
+    }
+
+    private void renew(JournalGroup group, long uid, Duration duration) {
+        long askedAt = own.now();
+        Roles roles = group.roles();
+        Predicate<Map<String, EntityLeaseVoter.Vote>> granted =
+                votes -> roles.isMajority(EntityLeaseVoter.agreeing(votes));
+        EntityLeaseVoter.Renewal renewal = new EntityLeaseVoter.Renewal(uid, duration.toMillis());
+        group.questions()
+                .askAll(roles.electorate(), EntityLeaseVoter.RENEW, renewal, duration, granted)
+                .thenAccept(votes -> {
+                    if (granted.test(votes)) {
+                        own.extendTo(askedAt + duration.toNanos());
+                        ownOnly();
+                    }
+                });
+    }
+}

@@ -1,0 +1,118 @@
+package dev.troupe.cluster.failover;
+
+import dev.troupe.persistence.replication.MemberQuestions;
+import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.Topic;
+import dev.troupe.persistence.replication.state.GroupState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * One member's votes on entity leases, and on whether a node is gone. A lease needs a majority of the journal's voters. So
+ * when a majority has revoked it, it ends with the last renewal that any of them has agreed to. Thread-safe.
+ */
+final class EntityLeaseVoter {
+    static final Topic<Renewal, Vote> RENEW = new Topic<>("lease-renew", Renewal.class, Vote.class);
+    static final Topic<Holder, Remainder> REVOKE = new Topic<>("lease-revoke", Holder.class, Remainder.class);
+    static final Topic<Holder, Vote> SILENT = new Topic<>("lease-silent", Holder.class, Vote.class);
+
+    /** Covers clocks that run at different speeds. */
+    static final long MARGIN_MILLIS = 250;
+
+    private final Supplier<GroupState> state;
+    private final TimeoutScale scale;
+    private final LongSupplier nanoTime;
+    private final long started;
+
+    /** By the uids of actor systems. */
+    private final Map<Long, Renewed> renewals = new HashMap<>();
+
+    /** These may be ahead of this member's state. */
+    private final Set<Long> revoked = new HashSet<>();
+
+    private long epoch = -1;
+    private long latestEnd;
+    private long notBefore;
+
+    /** A request of the JVM with this actor system. The duration is the sender's, whose scale may be another. */
+    record Renewal(long uid, long millis) {}
+
+    /** The JVM with this actor system. */
+    record Holder(long uid) {}
+
+    record Vote(boolean yes) {}
+
+    /** How long the last renewal that a voter has agreed to still lasts. */
+    record Remainder(long millis) {}
+
+    private record Renewed(long at, long end) {}
+
+    /**
+     * @param state must contain all that was committed before this JVM started
+     * @param started a time at which the JVM before this one had ended: it may have agreed to renewals until then
+     */
+    EntityLeaseVoter(Supplier<GroupState> state, TimeoutScale scale, LongSupplier nanoTime, long started) {
+        this.state = state;
+        this.scale = scale;
+        this.nanoTime = nanoTime;
+        this.started = started;
+        this.latestEnd = started + scale.nanos(EntityLease.DURATION_MILLIS);
+    }
+
+    void answer(MemberQuestions questions) {
+        questions.answer(RENEW, this::renew);
+        questions.answer(REVOKE, this::revoke);
+        questions.answer(SILENT, this::isSilent);
+    }
+
+    synchronized Vote renew(Renewal renewal) {
+        GroupState group = state.get();
+        long now = nanoTime.getAsLong();
+        if (group.epoch() != epoch) {
+            // A new gossip cluster knows nothing of the last one's members, and would not wait for their leases.
+            epoch = group.epoch();
+            notBefore = latestEnd + scale.nanos(MARGIN_MILLIS);
+        }
+        if (now - notBefore < 0 || revoked.contains(renewal.uid()) || !group.admits(renewal.uid())) {
+            return new Vote(false);
+        }
+        long end = now + TimeUnit.MILLISECONDS.toNanos(renewal.millis());
+        latestEnd = end - latestEnd > 0 ? end : latestEnd;
+        if (renewals.put(renewal.uid(), new Renewed(now, end)) == null) {
+            renewals.entrySet()
+                    .removeIf(old ->
+                            !group.admits(old.getKey()) && now - old.getValue().end() > 0);
+        }
+        return new Vote(true);
+    }
+
+    /** Only for a JVM that the log has declared down or replaced, so that it holds after this voter's restart too. */
+    synchronized Remainder revoke(Holder holder) {
+        revoked.add(holder.uid());
+        long left = last(holder).end() + scale.nanos(MARGIN_MILLIS) - nanoTime.getAsLong();
+        return new Remainder(Math.max(0, Math.ceilDiv(left, TimeUnit.MILLISECONDS.toNanos(1))));
+    }
+
+    synchronized Vote isSilent(Holder holder) {
+        return new Vote(nanoTime.getAsLong() - last(holder).at() >= scale.nanos(ProbingFailureDetector.SILENT_MILLIS));
+    }
+
+    private Renewed last(Holder holder) {
+        return renewals.getOrDefault(
+                holder.uid(), new Renewed(started, started + scale.nanos(EntityLease.DURATION_MILLIS)));
+    }
+
+    /** The voters that have said yes. */
+    static Set<String> agreeing(Map<String, Vote> votes) {
+        return votes.entrySet().stream()
+                .filter(vote -> vote.getValue().yes())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.troupe.cluster.failover;
+
+import com.typesafe.config.Config;
+import dev.troupe.persistence.replication.TimeoutScale;
+import java.net.InetSocketAddress;
+import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.event.EventStream;
+import org.apache.pekko.remote.FailureDetector;
+import org.apache.pekko.remote.FailureDetectorWithAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pekko's failure detector for one other control node. After 0.75 s without a heartbeat it asks the node's machine:
+ *
+ * <ul>
+ *   <li>no reply: the machine is lost, after 1.5 s
+ *   <li>refused: the JVM has ended
+ *   <li>accepted: the JVM is paused or busy, and gets 5 s
+ * </ul>
+ *
+ * <p>An observer that was late itself starts to count again. A node that was wrongly given up gets twice the time.
+ */
+public final class ProbingFailureDetector implements FailureDetector, FailureDetectorWithAddress {
+    static final long SILENT_MILLIS = 750;
+    private static final long LOST_MILLIS = 1500;
+    private static final long PAUSED_MILLIS = 5000;
+
+    private final MachineProbes probes;
+    private @Nullable InetSocketAddress machine;
+    private boolean monitoring;
+    private boolean givenUp;
+    private long silentSince;
+    private long lookedAt;
+
+    /** Called by Pekko. */
+    public ProbingFailureDetector(Config config, EventStream system) {
+        this(MachineProbes.of(system));
+    }
+
+    ProbingFailureDetector(MachineProbes probes) {
+        this.probes = probes;
+    }
+
+    @Override
+    public synchronized void setAddress(String address) {
+        machine = MachineProbes.socket(AddressFromURIString.parse(address));
+    }
+
+    @Override
+    public synchronized boolean isMonitoring() {
+        return monitoring;
+    }
+
+    @Override
+    public synchronized void heartbeat() {
+        if (machine != null) {
+            probes.heard(machine);
+            if (givenUp) {
+                probes.wronglySuspected(machine);
+            }
+        }
+        monitoring = true;
+        givenUp = false;
+        silentSince = probes.now();
+        lookedAt = silentSince;
+    }
+
+    @Override
+    public synchronized boolean isAvailable() {
+        InetSocketAddress address = machine;
+        if (!monitoring || address == null) {
+            return true;
+        }
+        TimeoutScale scale = probes.scale();
+        long now = probes.now();
+        if (now - lookedAt > scale.nanos(SILENT_MILLIS) && !givenUp) {
+            silentSince = now;
+            probes.heard(address);
+        }
+        lookedAt = now;
+        long silence = now - silentSince;
+        if (silence >= scale.nanos(SILENT_MILLIS)) {
+            int patience = probes.wasWronglySuspected(address) ? 2 : 1;
+            givenUp |= switch (probes.ask(address)) {
+                case REFUSED -> true;
+                case NONE -> silence >= patience * scale.nanos(LOST_MILLIS);
+                case ACCEPTED, PENDING -> silence >= patience * scale.nanos(PAUSED_MILLIS);
+            };
+        }
+        return !givenUp;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.api.Failures;
+import dev.troupe.persistence.database.Migrations;
+import dev.troupe.persistence.replication.state.DatabaseCopy;
+import dev.troupe.persistence.replication.state.LogCommand;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Admits new members, and gives copies of this member's database to them and to those that are too far behind. */
+final class CopyService implements AutoCloseable {
+    static final Topic<LogCommand.Admit, Topic.Nothing> ADMIT =
+            new Topic<>("admit", LogCommand.Admit.class, Topic.Nothing.class);
+    static final Topic<Schema, Opened> OPEN = new Topic<>("copy-open", Schema.class, Opened.class);
+    static final Topic<Opened, byte[]> PAGE = new Topic<>("copy-page", Opened.class, byte[].class);
+
+    private static final Logger LOG = LoggerFactory.getLogger(CopyService.class);
+
+    /** A copy whose receiver has gone would keep the database from deleting old rows. */
+    private static final long IDLE_SECONDS = 60;
+
+    private static final int MOST_COPIES = 4;
+
+    private final LocalMember member;
+    private final JournalGroup group;
+    private final Map<String, DatabaseCopy> copies = new ConcurrentHashMap<>();
+    private final Set<String> used = ConcurrentHashMap.newKeySet();
+
+    /** The version of the receiver's tables. */
+    record Schema(int version) {}
+
+    /** @param roles the last committed ones, as Ratis stores them */
+    record Opened(String copy, byte[] roles) {}
+
+    CopyService(LocalMember member, JournalGroup group) {
+        this.member = member;
+        this.group = group;
+        member.questions().answerSlowly(ADMIT, this::admit);
+        member.questions().answerSlowly(OPEN, this::open);
+        member.questions().answerSlowly(PAGE, this::page);
+    }
+
+    /** Raft would count the answers of the new member for a former one at its address, so that must have lost its role. */
+    private Topic.Nothing admit(LogCommand.Admit admit) {
+        if (member.state().member(admit.id()).isEmpty() && !group.decide(admit)) {
+            throw new IllegalStateException(member.id() + " has this name or address itself");
+        }
+        group.await(group.barrier());
+        boolean taken = member.raft().addresses().entrySet().stream()
+                .anyMatch(other -> other.getValue().equals(admit.address())
+                        && !other.getKey().equals(admit.id()));
+        if (taken || member.raft().rolesIndex() > member.applied().get()) {
+            throw new IllegalStateException("the former member at " + admit.address() + " is not removed yet");
+        }
+        return new Topic.Nothing();
+    }
+
+    private Opened open(Schema schema) throws IOException, SQLException {
+        int own = Migrations.stored(member.parts().database().pool());
+        if (schema.version() != own) {
+            throw new IllegalStateException(member.id() + " has the schema " + own + ", not " + schema.version()
+                    + ": install the same version of Troupe on both machines");
+        }
+        if (copies.size() >= MOST_COPIES) {
+            throw new IllegalStateException(member.id() + " is sending " + MOST_COPIES + " copies already");
+        }
+        group.await(group.barrier());
+        String id = UUID.randomUUID().toString();
+        copies.put(id, new DatabaseCopy(member.parts().database()));
+        endWhenIdle(id);
+        return new Opened(
+                id, new MemberFiles(member.settings()).log(member.state()).roles());
+    }
+
+    private byte[] page(Opened opened) throws SQLException {
+        DatabaseCopy copy = copies.get(opened.copy());
+        if (copy == null) {
+            throw new IllegalStateException("the copy has ended after a pause of " + IDLE_SECONDS + " s");
+        }
+        used.add(opened.copy());
+        byte[] page = copy.next();
+        if (copy.isComplete()) {
+            end(opened.copy());
+        }
+        return page;
+    }
+
+    private void endWhenIdle(String id) {
+        CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS).execute(() -> {
+            if (used.remove(id)) {
+                endWhenIdle(id);
+            } else {
+                end(id);
+            }
+        });
+    }
+
+    private void end(String id) {
+        DatabaseCopy copy = copies.remove(id);
+        try {
+            if (copy != null) {
+                copy.close();
+            }
+        } catch (SQLException e) {
+            LOG.warn("cannot end a copy of the database: {}", Failures.text(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        copies.keySet().forEach(this::end);
+    }
+}

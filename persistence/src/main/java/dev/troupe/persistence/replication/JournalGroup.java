@@ -1,0 +1,193 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.history.Replicas;
+import dev.troupe.persistence.journal.BatchStore;
+import dev.troupe.persistence.replication.plan.RolePlan;
+import dev.troupe.persistence.replication.plan.Roles;
+import dev.troupe.persistence.replication.state.AppliedEntry;
+import dev.troupe.persistence.replication.state.GroupState;
+import dev.troupe.persistence.replication.state.LogCommand;
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.history.VerificationError;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The control nodes that replicate the journal, as one of them uses them. */
+public final class JournalGroup implements Replicas {
+    static final String NO_MAJORITY = "no majority of the control nodes confirms it";
+
+    private static final Logger LOG = LoggerFactory.getLogger(JournalGroup.class);
+    private static final Duration LONGEST_REMOVAL = Duration.ofSeconds(10);
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final LocalMember member;
+    private final MemberStandings standings;
+    private final MemberUpkeep upkeep;
+    private final ReplicatedStore store;
+    private final ReadBarrier barrier;
+    private final CopyService copies;
+    private final MemberComparison comparison;
+
+    /** Starts this node's member. Its database must be at a position of the group's log. */
+    JournalGroup(ReplicationSettings settings, MemberFiles.MemberIdentity identity, JournalParts parts)
+            throws IOException, SQLException {
+        this.member = new LocalMember(settings, identity, parts);
+        try {
+            member.raft().start();
+            // Only a member that answers gets a role, so it cannot vote before this file exists.
+            new MemberFiles(settings).write(identity);
+        } catch (IOException | RuntimeException e) {
+            member.close();
+            throw new IOException(
+                    "cannot start the replicated log at " + settings.address() + ": " + Failures.text(e), e);
+        }
+        this.barrier = new ReadBarrier(member);
+        this.standings = new MemberStandings(member);
+        this.upkeep = new MemberUpkeep(member, standings);
+        this.store = new ReplicatedStore(member, upkeep::isLeaderless);
+        this.copies = new CopyService(member, this);
+        this.comparison = new MemberComparison(member, this);
+        MemberMetrics.started(standings);
+        parts.compaction().follow(state().compacted());
+    }
+
+    /** The id of this member. */
+    public String self() {
+        return member.id();
+    }
+
+    /** The state as far as this member has applied the log. */
+    public GroupState state() {
+        return member.state();
+    }
+
+    public Roles roles() {
+        return member.raft().roles();
+    }
+
+    public MemberQuestions questions() {
+        return member.questions();
+    }
+
+    /** For the journal's writer. */
+    public BatchStore store() {
+        return store;
+    }
+
+    /**
+     * Completes with the head when this member has applied all writes that were acknowledged before the call. Fails with 503
+     * without a majority.
+     */
+    public CompletableFuture<Long> barrier() {
+        return upkeep.isLeaderless() ? CompletableFuture.failedFuture(noMajority()) : barrier.await(store.decided());
+    }
+
+    /** Completes when this member has applied the command, with whether it was accepted. Without a majority it waits. */
+    public CompletableFuture<Boolean> propose(LogCommand command) {
+        return member.proposer().propose(command).thenApplyAsync(AppliedEntry::accepted, Thread::startVirtualThread);
+    }
+
+    /**
+     * As {@link #propose}, but blocks.
+     *
+     * @throws ApiException 503 without a majority; the command may still have its effect later
+     */
+    public boolean decide(LogCommand command) {
+        await(barrier()); // so that few commands remain open
+        return await(propose(command));
+    }
+
+    <T> T await(CompletableFuture<T> result) {
+        try {
+            return result.get(
+                    2 * member.settings().scale().nanos(ReplicatedStore.PATIENCE_MILLIS), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw noMajority();
+        } catch (ExecutionException | TimeoutException e) {
+            throw Failures.cause(e) instanceof ApiException refusal ? refusal : noMajority();
+        }
+    }
+
+    static ApiException noMajority() {
+        return ApiException.unavailable("the journal is not available: " + NO_MAJORITY, 1);
+    }
+
+    /** This node has joined the gossip cluster and votes on leases, so it may become a voter. */
+    public void serving() {
+        standings.serving(true);
+    }
+
+    /** Whether all members have their roles. */
+    public boolean isSettled() {
+        return RolePlan.isSettled(roles(), member.wanted())
+                && member.raft().rolesIndex() <= member.applied().get();
+    }
+
+    /** Whether the voters that answer now would still be a majority without this member. Blocks. */
+    public boolean canSpare(String other) {
+        standings.refresh().join();
+        Roles after = roles();
+        for (String voter : after.voters()) {
+            after = voter.equals(other) || !member.wanted().contains(voter) ? after.without(voter) : after;
+        }
+        return after.isMajority(standings.live());
+    }
+
+    @Override
+    public void catchUp() {
+        await(barrier());
+    }
+
+    @Override
+    public void compact(long revision) {
+        decide(new LogCommand.Compact(revision));
+    }
+
+    @Override
+    public void rotateKey(RowCipher cipher) throws SQLException {
+        RowCipher.NewKey key = cipher.newKey();
+        decide(new LogCommand.AddKey(key.id(), key.wrapped(), System.currentTimeMillis()));
+    }
+
+    @Override
+    public MemberVerdict compare(Consumer<VerificationError> each) {
+        return comparison.run(each);
+    }
+
+    @Override
+    public Optional<JournalMembers> members() {
+        standings.refresh().join();
+        return Optional.of(standings.report());
+    }
+
+    /** Hands the lead over, and stops. A removed member stays until it has lost its role, which may need its vote. */
+    void close() throws IOException, SQLException {
+        if (!member.parts().exit().isRestarting()) {
+            standings.serving(false);
+            upkeep.handOver("it stops").join();
+            long end = System.nanoTime() + LONGEST_REMOVAL.toNanos();
+            while (!member.wanted().contains(self()) && roles().contains(self()) && System.nanoTime() - end < 0) {
+                LockSupport.parkNanos(LOOK_NANOS);
+            }
+        }
+        LOG.debug("{} stops at revision {}", self(), state().head());
+        MemberMetrics.closed(standings);
+        upkeep.close();
+        copies.close();
+        member.close();
+    }
+}

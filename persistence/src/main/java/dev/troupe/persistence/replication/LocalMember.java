@@ -1,0 +1,209 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.api.Failures;
+import dev.troupe.persistence.replication.raft.LogListener;
+import dev.troupe.persistence.replication.raft.MemberChannels;
+import dev.troupe.persistence.replication.raft.RaftMember;
+import dev.troupe.persistence.replication.raft.RaftOptions;
+import dev.troupe.persistence.replication.state.AppliedEntry;
+import dev.troupe.persistence.replication.state.Applier;
+import dev.troupe.persistence.replication.state.GroupMember;
+import dev.troupe.persistence.replication.state.GroupState;
+import dev.troupe.persistence.replication.state.LogEntry;
+import dev.troupe.persistence.replication.state.LogPosition;
+import java.io.IOException;
+import java.io.InputStream;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node as a member: its Raft server, its database's position, and its connections to the others. */
+final class LocalMember implements LogListener {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
+
+    private final ReplicationSettings settings;
+    private final MemberFiles.MemberIdentity identity;
+    private final JournalParts parts;
+    private final Applier applier;
+    private final RaftMember raft;
+    private final MemberChannels channels;
+    private final MemberQuestions questions;
+    private final Proposer proposer;
+    private final AppliedIndex applied;
+    private final EntryEffects effects;
+    private volatile boolean closing;
+
+    LocalMember(ReplicationSettings settings, MemberFiles.MemberIdentity identity, JournalParts parts)
+            throws IOException, SQLException {
+        this.settings = settings;
+        this.identity = identity;
+        this.parts = parts;
+        RaftOptions options = new RaftOptions(settings);
+        this.applier = new Applier(parts.database());
+        this.applied = new AppliedIndex(applier.position().index());
+        this.effects = new EntryEffects(parts, state());
+        this.channels = new MemberChannels(options, this::isBack);
+        this.questions = new MemberQuestions(identity.id(), identity.group(), channels, this::address);
+        this.proposer = new Proposer(identity, this::append, settings.scale());
+        this.raft = new RaftMember(options, identity.id(), state(), this);
+    }
+
+    String id() {
+        return identity.id();
+    }
+
+    ReplicationSettings settings() {
+        return settings;
+    }
+
+    JournalParts parts() {
+        return parts;
+    }
+
+    Applier applier() {
+        return applier;
+    }
+
+    RaftMember raft() {
+        return raft;
+    }
+
+    MemberQuestions questions() {
+        return questions;
+    }
+
+    Proposer proposer() {
+        return proposer;
+    }
+
+    AppliedIndex applied() {
+        return applied;
+    }
+
+    EntryEffects effects() {
+        return effects;
+    }
+
+    GroupState state() {
+        return applier.position().state();
+    }
+
+    /** The ids of the members that are not removed. */
+    Set<String> wanted() {
+        return state().wanted().stream().map(GroupMember::id).collect(Collectors.toSet());
+    }
+
+    /** The addresses of all that are members or have a role, by their ids. */
+    Map<String, String> addresses() {
+        Map<String, String> addresses = new HashMap<>(raft.addresses());
+        state().members().forEach(member -> addresses.put(member.id(), member.address()));
+        return addresses;
+    }
+
+    private @Nullable String address(String member) {
+        return state().member(member)
+                .map(GroupMember::address)
+                .orElseGet(() -> raft.addresses().get(member));
+    }
+
+    private void isBack(String address) {
+        if (!closing) {
+            raft.reconnect(address);
+        }
+    }
+
+    private CompletableFuture<?> append(byte[] entry, Duration timeout) {
+        String leader = raft.leader().orElse("");
+        String address = address(leader);
+        if (address == null) {
+            return CompletableFuture.failedFuture(new IOException("there is no leader"));
+        }
+        return leader.equals(id())
+                ? raft.append(entry).orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                : channels.append(address, identity.group(), entry, timeout);
+    }
+
+    @Override
+    public LogPosition flushed() {
+        return applier.flushed();
+    }
+
+    @Override
+    public void apply(long term, long index, InputStream bytes) throws IOException, SQLException {
+        int size = bytes.available();
+        LogEntry entry = LogEntry.decode(bytes);
+        AppliedEntry result = applier.apply(term, index, entry).orElse(null);
+        if (result != null) {
+            effects.follow(result, proposer.originals(entry), state(), size);
+            proposer.applied(result);
+            obey(state());
+        }
+    }
+
+    /** Ends this node if the group has decided so. */
+    void obey(GroupState state) {
+        GroupMember self =
+                state.member(id()).filter(member -> !member.removed()).orElse(null);
+        if (self == null) {
+            parts.exit().stop(Replication.removed(settings));
+        } else if (self.down() && self.incarnation() == identity.incarnation()) {
+            parts.exit().restart("the other control nodes could not reach it, and have taken over its objects");
+        }
+    }
+
+    @Override
+    public void reached(long index) {
+        applied.reached(index);
+    }
+
+    @Override
+    public CompletionStage<byte[]> answer(byte[] question) {
+        return questions.received(question);
+    }
+
+    @Override
+    public void leaderChanged() {
+        Thread.startVirtualThread(() -> {
+            raft.leader().ifPresent(leader -> LOG.info("the journal's leader is {}, in term {}", leader, raft.term()));
+            proposer.sendAgain();
+        });
+    }
+
+    @Override
+    public void fellBehind() {
+        try {
+            new MemberFiles(settings).behind(true);
+            parts.exit()
+                    .restart("the leader has purged entries that it lacks, so it must copy another member's database");
+        } catch (IOException e) {
+            failed("cannot record that the log is too far behind", e);
+        }
+    }
+
+    @Override
+    public void failed(String what, Throwable cause) {
+        if (closing) {
+            LOG.info("{}: {}", what, Failures.text(cause));
+        } else {
+            parts.exit().restart(what + ": " + Failures.text(cause));
+        }
+    }
+
+    void close() throws IOException, SQLException {
+        closing = true;
+        proposer.close();
+        channels.close();
+        try (applier) {
+            raft.close();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.persistence.database.Migrations;
+import dev.troupe.persistence.replication.plan.RolePlan;
+import dev.troupe.persistence.replication.plan.Roles;
+import dev.troupe.persistence.replication.raft.RaftMember;
+import dev.troupe.persistence.replication.state.GroupMember;
+import dev.troupe.persistence.replication.state.LogCommand;
+import dev.troupe.protocol.log.FailureLog;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The regular work of a member: it checks its own health, follows the others, and as the leader changes their roles. */
+final class MemberUpkeep implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberUpkeep.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "replication");
+    private static final long TICK_MILLIS = 250;
+    private static final int TICKS_BETWEEN_QUESTIONS = 4;
+    private static final long DATABASE_MILLIS = 500;
+    private static final long FLUSH_MILLIS = 10_000;
+
+    /** A leader commits nothing that its own disk does not have. */
+    private static final long SLOW_DISK_MILLIS = 3000;
+
+    private static final long HUNG_DISK_MILLIS = 20_000;
+    private static final long HAND_OVER_MILLIS = 2000;
+
+    private final LocalMember member;
+    private final MemberStandings standings;
+    private final MemberFiles files;
+    private final TimeoutScale scale;
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
+            3, Thread.ofPlatform().daemon().name("troupe-member-", 0).factory());
+    private volatile long leaderSeenAt = System.nanoTime();
+
+    // Only the ticks use these.
+    private long ticks;
+    private long unflushed = -1;
+    private int unflushedTicks;
+    private CompletableFuture<?> asking = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> changing = CompletableFuture.completedFuture(null);
+
+    /** A task whose failure ends the node. */
+    @FunctionalInterface
+    private interface Vital {
+        void run() throws IOException, SQLException;
+    }
+
+    MemberUpkeep(LocalMember member, MemberStandings standings) {
+        this.member = member;
+        this.standings = standings;
+        this.files = new MemberFiles(member.settings());
+        this.scale = member.settings().scale();
+        LogPurging purging = new LogPurging(member, standings);
+        every(TICK_MILLIS, "cannot keep up the replicated journal", this::tick);
+        every(DATABASE_MILLIS, "its database has restarted or hangs", member.applier()::requireConnection);
+        every(FLUSH_MILLIS, "cannot flush its database", () -> {
+            member.applier().flush();
+            purging.run(System.nanoTime());
+            spreadFinishedUpgrade();
+        });
+    }
+
+    private void every(long millis, String failure, Vital task) {
+        Runnable guarded = () -> {
+            try {
+                task.run();
+            } catch (IOException | SQLException | RuntimeException e) {
+                if (!threads.isShutdown()) {
+                    member.failed(failure, e);
+                }
+            }
+        };
+        threads.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Whether there has been no leader for longer than an election takes. */
+    boolean isLeaderless() {
+        return System.nanoTime() - leaderSeenAt > scale.nanos(ReplicatedStore.PATIENCE_MILLIS)
+                && member.raft().leader().isEmpty();
+    }
+
+    private void tick() throws IOException {
+        RaftMember raft = member.raft();
+        raft.defect().ifPresent(member.parts().exit()::restart);
+        if (raft.leader().isPresent()) {
+            leaderSeenAt = System.nanoTime();
+        }
+        watchDisk();
+        boolean due = ticks++ % TICKS_BETWEEN_QUESTIONS == 0;
+        if (asking.isDone() && (due || !RolePlan.isSettled(raft.roles(), member.wanted()))) {
+            asking = standings.refresh();
+            files.others(member.state().wanted().stream()
+                    .filter(other -> !other.id().equals(member.id()))
+                    .map(GroupMember::address)
+                    .toList());
+        }
+        if (changing.isDone() && raft.leads()) {
+            changeRoles();
+        }
+    }
+
+    /** Counts ticks and not time, so that a pause of the JVM is not taken for one of the disk. */
+    private void watchDisk() {
+        long first = member.raft().unflushed().orElse(-1);
+        unflushedTicks = first >= 0 && first == unflushed ? unflushedTicks + 1 : 0;
+        unflushed = first;
+        long waited = unflushedTicks * TICK_MILLIS;
+        if (waited > scale.millis(HUNG_DISK_MILLIS).toMillis()) {
+            member.parts().exit().restart("its disk has not stored the log for " + waited / 1000 + " s");
+        } else if (waited > scale.millis(SLOW_DISK_MILLIS).toMillis() && changing.isDone()) {
+            changing = handOver("its disk is slow");
+        }
+    }
+
+    private void changeRoles() {
+        Roles roles = member.raft().roles();
+        new RolePlan(member.wanted(), standings.live(), standings.serving())
+                .next(roles, member.id())
+                .filter(_ -> member.raft().rolesIndex() <= member.applied().get())
+                .ifPresent(next -> changing = member.raft()
+                        .assign(roles, next, member.addresses())
+                        .whenComplete((_, failure) -> {
+                            if (failure == null) {
+                                LOG.info(
+                                        "the journal's voters are {}, its listeners {}",
+                                        next.voters(),
+                                        next.listeners());
+                            } else {
+                                FAILURES.warn("change the roles of", "the journal's members", failure);
+                            }
+                        }));
+    }
+
+    /** Lets the voter that is furthest lead, if this member does. Never fails. */
+    CompletableFuture<?> handOver(String why) {
+        Set<String> live = standings.live();
+        Set<String> wanted = member.wanted();
+        Optional<String> next = member.raft().roles().voters().stream()
+                .filter(voter -> !voter.equals(member.id()) && live.contains(voter) && wanted.contains(voter))
+                .max(Comparator.comparingLong(standings::applied));
+        if (!member.raft().leads() || next.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        LOG.info("this node hands the lead over to {}, because {}", next.get(), why);
+        return member.raft()
+                .handOver(next.get(), scale.millis(HAND_OVER_MILLIS))
+                .exceptionally(failure -> {
+                    FAILURES.warn("hand the lead over to", next.get(), failure);
+                    return null;
+                });
+    }
+
+    /** {@code troupe upgrade finish} writes to the database of one member. */
+    private void spreadFinishedUpgrade() throws SQLException {
+        int finished = Migrations.finished(member.parts().database().pool());
+        if (finished > member.state().finished() && !isLeaderless()) {
+            member.proposer().propose(new LogCommand.FinishUpgrade(finished));
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+    }
+}

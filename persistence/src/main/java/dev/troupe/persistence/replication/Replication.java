@@ -1,0 +1,168 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.api.Failures;
+import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.database.Migrations;
+import dev.troupe.persistence.journal.JournalReader;
+import dev.troupe.persistence.replication.state.GroupMember;
+import dev.troupe.persistence.replication.state.GroupState;
+import dev.troupe.persistence.replication.state.LogPosition;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this node's embedded database is one of several, and starts its member. The database itself tells: it has a
+ * position in a log, or none. A node whose journal is not replicated loads nothing of Raft.
+ *
+ * <table>
+ *   <caption>At a node's start</caption>
+ *   <tr><th>database</th><th>log</th><th>the node</th></tr>
+ *   <tr><td>has a position</td><td>exists</td><td>continues</td></tr>
+ *   <tr><td>has a position</td><td>is lost</td><td>joins as a new member</td></tr>
+ *   <tr><td>is empty, and other members are known</td><td></td><td>joins as a new member</td></tr>
+ *   <tr><td>anything else, such as a restored backup</td><td></td><td>writes directly</td></tr>
+ * </table>
+ */
+public final class Replication {
+    private final ReplicationSettings settings;
+    private final Database database;
+    private final MemberFiles files;
+    private final MemberFiles.@Nullable MemberIdentity atStart;
+    private volatile @Nullable JournalGroup group;
+
+    /** Brings the database to the state from which the node starts; blocks while it waits for a copy. */
+    public Replication(ReplicationSettings settings, Database database) throws IOException, SQLException {
+        this.settings = settings;
+        this.database = database;
+        this.files = new MemberFiles(settings);
+        LogPosition position = LogPosition.read(database).orElse(null);
+        this.atStart = position == null ? withoutPosition() : at(position.state());
+    }
+
+    private MemberFiles.@Nullable MemberIdentity withoutPosition() throws IOException, SQLException {
+        List<String> others = others(Stream.empty());
+        try (Connection connection = database.pooled()) {
+            if (others.isEmpty() || JournalReader.head(connection) > 0) {
+                files.delete();
+                files.others(List.of());
+                return null;
+            }
+        }
+        return join(others);
+    }
+
+    private MemberFiles.@Nullable MemberIdentity at(GroupState state) throws IOException, SQLException {
+        MemberFiles.MemberIdentity last = files.identity(state).orElse(null);
+        List<String> others = others(state.wanted().stream().map(GroupMember::address));
+        if (last == null) {
+            return withoutLog(state, others);
+        }
+        if (files.isBehind()) {
+            try (CopyClient copying = new CopyClient(settings, database, others)) {
+                copying.catchUp(state);
+            }
+        }
+        if (state.member(last.id()).filter(self -> !self.removed()).isEmpty()) {
+            throw new IOException(removed(settings));
+        }
+        files.write(last.next());
+        return last.next();
+    }
+
+    /** The only member has all rows in its database, or is founding the group; with others, it must not return under its id. */
+    private MemberFiles.@Nullable MemberIdentity withoutLog(GroupState state, List<String> others)
+            throws IOException, SQLException {
+        if (state.members().stream().allMatch(member -> member.address().equals(settings.address()))) {
+            writeDirectly();
+            return null;
+        }
+        return join(others);
+    }
+
+    private MemberFiles.MemberIdentity join(List<String> others) throws IOException, SQLException {
+        try (CopyClient copying = new CopyClient(settings, database, others)) {
+            return copying.join();
+        }
+    }
+
+    private List<String> others(Stream<String> known) throws IOException {
+        return Stream.of(known, files.others().stream(), settings.join().stream())
+                .flatMap(addresses -> addresses)
+                .filter(address -> !address.equals(settings.address()))
+                .distinct()
+                .toList();
+    }
+
+    private void writeDirectly() throws IOException, SQLException {
+        try (Connection connection = database.pooled()) {
+            LogPosition.clear(connection);
+        }
+        files.delete();
+    }
+
+    static String removed(ReplicationSettings settings) {
+        return settings.name() + " was removed from the journal's members. To make it one again, delete "
+                + settings.directory() + " and start it; to take the machine out of the cluster, run troupe reset";
+    }
+
+    /** Whether the node starts as a member. */
+    public boolean startsAsMember() {
+        return atStart != null;
+    }
+
+    /** Empty while this node writes to its database directly. */
+    public Optional<JournalGroup> group() {
+        return Optional.ofNullable(group);
+    }
+
+    /** Starts the member of a node that {@link #startsAsMember}, after it has loaded its objects. */
+    public JournalGroup resume(JournalParts parts) throws IOException, SQLException {
+        JournalGroup resumed = new JournalGroup(settings, Objects.requireNonNull(atStart), parts);
+        group = resumed;
+        return resumed;
+    }
+
+    /**
+     * Makes this node the only member of a new group. Nothing may write to the journal meanwhile. After a failure or a crash,
+     * the node writes directly again.
+     *
+     * @param uid of this node's actor system
+     */
+    public JournalGroup found(JournalParts parts, long uid) throws IOException, SQLException {
+        files.reset();
+        String id = MemberFiles.MemberIdentity.newId(settings.name());
+        GroupState state;
+        try (Connection connection = database.pooled()) {
+            GroupMember founder = GroupMember.admitted(id, settings.name(), settings.address());
+            state = GroupState.founded(founder, 1, uid, JournalReader.head(connection), Migrations.REPLICATED);
+        }
+        try {
+            new LogPosition(0, -1, state).begin(database);
+            JournalGroup founded =
+                    new JournalGroup(settings, new MemberFiles.MemberIdentity(state.group(), id, 1), parts);
+            group = founded;
+            return founded;
+        } catch (IOException | SQLException | RuntimeException e) {
+            try {
+                writeDirectly();
+            } catch (IOException | SQLException again) {
+                parts.exit().restart("cannot undo the start of the replicated log: " + Failures.text(again));
+            }
+            throw e;
+        }
+    }
+
+    /** Stops the member, if there is one. */
+    public void close() throws IOException, SQLException {
+        JournalGroup running = group;
+        if (running != null) {
+            running.close();
+        }
+    }
+}

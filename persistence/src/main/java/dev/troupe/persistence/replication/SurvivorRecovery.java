@@ -1,0 +1,153 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.api.Failures;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.history.Restoration;
+import dev.troupe.persistence.journal.Continuity;
+import dev.troupe.persistence.journal.Snapshot;
+import dev.troupe.persistence.replication.raft.LogFiles;
+import dev.troupe.persistence.replication.raft.MemberChannels;
+import dev.troupe.persistence.replication.raft.RaftOptions;
+import dev.troupe.persistence.replication.state.Applier;
+import dev.troupe.persistence.replication.state.GroupMember;
+import dev.troupe.persistence.replication.state.LogEntry;
+import dev.troupe.persistence.replication.state.LogPosition;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Makes a single node of a stopped member whose majority is gone for good. It applies all entries of the log, also those that
+ * are not known to be committed, because they may have been acknowledged. An interrupted recovery can be repeated.
+ */
+public final class SurvivorRecovery {
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ReplicationSettings settings;
+    private final Database database;
+    private final MemberFiles files;
+    private final LogPosition position;
+
+    /**
+     * What a survivor has.
+     *
+     * @param term of the last entry in its log
+     * @param index of that entry
+     * @param revision the newest one in its database
+     * @param others the names of the other members
+     * @param answering those of them that answer
+     */
+    public record Survivor(long term, long index, long revision, List<String> others, List<String> answering) {}
+
+    /**
+     * The result of a recovery.
+     *
+     * @param revision the newest one that was kept
+     * @param lastWrite the time of that revision
+     * @param begins the first revision of the recovered cluster
+     */
+    public record Recovered(long revision, Instant lastWrite, long begins) {}
+
+    /** @throws IOException if the database is no member's */
+    public SurvivorRecovery(ReplicationSettings settings, Database database) throws IOException, SQLException {
+        this.settings = settings;
+        this.database = database;
+        this.files = new MemberFiles(settings);
+        this.position = LogPosition.read(database)
+                .orElseThrow(() -> new IOException("the journal of " + settings.name()
+                        + " is not replicated, so there is nothing to recover. If its data are lost, use another control"
+                        + " node, or troupe restore"));
+    }
+
+    /** Changes nothing. */
+    public Survivor inspect() throws IOException {
+        long[] last = {position.term(), position.index()};
+        readLog(entry -> {
+            last[0] = entry.term();
+            last[1] = entry.index();
+        });
+        List<GroupMember> others = position.state().wanted().stream()
+                .filter(member -> !member.address().equals(settings.address()))
+                .toList();
+        try (MemberChannels channels = new MemberChannels(new RaftOptions(settings), _ -> {})) {
+            List<String> answering = others.parallelStream()
+                    .filter(other -> answers(channels, other))
+                    .map(GroupMember::name)
+                    .toList();
+            List<String> names = others.stream().map(GroupMember::name).toList();
+            return new Survivor(last[0], last[1], position.state().head(), names, answering);
+        }
+    }
+
+    private boolean answers(MemberChannels channels, GroupMember other) {
+        byte[] question = MemberStandings.TOPIC.request("", new Topic.Nothing());
+        return channels.ask(other.address(), position.state().group(), question, ANSWER_TIMEOUT)
+                .handle((_, silence) -> silence == null)
+                .join();
+    }
+
+    /** The entries that continue the database. */
+    private void readLog(Consumer<LogFiles.Stored> each) throws IOException {
+        if (files.identity(position.state()).isEmpty()) {
+            return;
+        }
+        long[] next = {position.index() + 1};
+        files.log(position.state()).read(entry -> {
+            if (entry.index() == next[0] && entry.term() >= position.term()) {
+                next[0]++;
+                each.accept(entry);
+            }
+        });
+    }
+
+    /** @param copies a new directory, which gets a backup of the journal as it was, and the log */
+    public Recovered run(Path copies) throws IOException, SQLException {
+        DurableFiles.createDirectories(copies);
+        Files.setPosixFilePermissions(copies, PosixFilePermissions.fromString("rwx------"));
+        Restoration.backUp(database, copies.resolve("journal.backup"));
+        long revision = applyLog();
+        Instant lastWrite = writtenAt(revision);
+        long era = revision / Continuity.ERA;
+        Restoration.endEra(database, era);
+        if (Files.exists(settings.directory())) {
+            DurableFiles.rename(settings.directory(), copies.resolve("raft"));
+        }
+        files.others(List.of());
+        return new Recovered(revision, lastWrite, (era + 1) * Continuity.ERA);
+    }
+
+    private long applyLog() throws IOException, SQLException {
+        try (Applier applier = new Applier(database)) {
+            readLog(entry -> {
+                try {
+                    if (entry.command().length > 0) {
+                        applier.apply(
+                                entry.term(),
+                                entry.index(),
+                                LogEntry.decode(new ByteArrayInputStream(entry.command())));
+                    }
+                } catch (IOException | SQLException e) {
+                    throw new IllegalStateException(
+                            "cannot apply the log's entry " + entry.index() + ": " + Failures.text(e), e);
+                }
+            });
+            return applier.position().state().head();
+        }
+    }
+
+    private Instant writtenAt(long revision) throws SQLException {
+        try (Snapshot snapshot = Snapshot.open(database, RowCipher.NONE)) {
+            return Instant.ofEpochMilli(
+                    snapshot.number("SELECT write_timestamp FROM event_journal WHERE ordering = ?", revision));
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package dev.troupe.persistence.replication.raft;
+
+import dev.troupe.api.Failures;
+import dev.troupe.host.process.ElasticDeadline;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.client.RaftClientRpc;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupListReply;
+import org.apache.ratis.protocol.GroupListRequest;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Requests to other members, on the port of their log. Each request goes to one address and is not repeated; Ratis' own client
+ * would wait seconds for a leader that is gone. A connection that fails or stays silent is replaced.
+ */
+public final class MemberChannels implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberChannels.class);
+    private static final long SHORTEST_LIFE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SILENT_MILLIS = 1500;
+
+    private final GrpcFactory factory;
+    private final RaftProperties properties;
+    private final Duration silence;
+    private final Consumer<String> back;
+    private final ClientId client = ClientId.randomId();
+    private final AtomicLong calls = new AtomicLong();
+    private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+
+    /** @param back receives an address that answers again; may block */
+    public MemberChannels(RaftOptions options, Consumer<String> back) {
+        this.factory = new GrpcFactory(options.tls());
+        this.properties = options.client();
+        this.silence = options.settings().scale().millis(SILENT_MILLIS);
+        this.back = back;
+    }
+
+    /** One connection. */
+    private final class Channel {
+        private final String address;
+        private final RaftClientRpc rpc = factory.newRaftClientRpc(client, properties);
+        private final long opened = System.nanoTime();
+        private boolean replacement;
+        private boolean broken;
+        private boolean waits;
+        private long waitsSince;
+        private @Nullable ElasticDeadline patience;
+
+        Channel(String address, boolean replacement) {
+            this.address = address;
+            this.replacement = replacement;
+            rpc.addRaftPeers(
+                    RaftPeer.newBuilder().setId(address).setAddress(address).build());
+        }
+
+        /** Records a request; false if the connection must be replaced. */
+        synchronized boolean takesRequest() {
+            long now = System.nanoTime();
+            if (!waits) {
+                waits = true;
+                waitsSince = now;
+            } else if (patience == null && now - waitsSince > silence.toNanos()) {
+                patience = ElasticDeadline.after(silence); // a handshake is slow on a busy machine
+            }
+            return broken ? now - opened < SHORTEST_LIFE_NANOS : patience == null || !patience.hasPassed();
+        }
+
+        synchronized void ended(@Nullable Throwable failure) {
+            broken |= failure != null;
+            if (failure == null) {
+                waits = false;
+                patience = null;
+                if (replacement) {
+                    replacement = false;
+                    Thread.startVirtualThread(() -> back.accept(address));
+                }
+            }
+        }
+
+        void close() {
+            Thread.startVirtualThread(() -> {
+                try {
+                    rpc.close();
+                } catch (IOException e) {
+                    LOG.debug("cannot close the connection to {}: {}", address, Failures.text(e));
+                }
+            });
+        }
+    }
+
+    /** Asks a member; it answers from its own state. */
+    public CompletableFuture<byte[]> ask(String address, String group, byte[] question, Duration timeout) {
+        return send(address, group, RaftClientRequest.staleReadRequestType(-1), question, timeout)
+                .thenApply(reply -> reply.getMessage().getContent().toByteArray());
+    }
+
+    /** Sends a command to the leader; completes when it is committed. */
+    public CompletableFuture<?> append(String address, String group, byte[] entry, Duration timeout) {
+        return send(address, group, RaftClientRequest.writeRequestType(), entry, timeout);
+    }
+
+    private CompletableFuture<RaftClientReply> send(
+            String address, String group, RaftClientRequest.Type type, byte[] content, Duration timeout) {
+        Channel channel = channel(address);
+        return channel.rpc
+                .sendRequestAsyncUnordered(RaftClientRequest.newBuilder()
+                        .setClientId(client)
+                        .setServerId(RaftPeerId.valueOf(address))
+                        .setGroupId(RaftGroupId.valueOf(UUID.fromString(group)))
+                        .setCallId(calls.incrementAndGet())
+                        .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(content)))
+                        .setType(type)
+                        .build())
+                .whenComplete((reply, failure) -> channel.ended(failure))
+                .thenApply(MemberChannels::requireSuccess)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    static RaftClientReply requireSuccess(RaftClientReply reply) {
+        if (!reply.isSuccess()) {
+            throw new CompletionException(reply.getException());
+        }
+        return reply;
+    }
+
+    /** The group of the member at an address. Blocks. */
+    public String groupAt(String address) throws IOException {
+        Channel channel = channel(address);
+        try {
+            RaftClientReply reply = channel.rpc.sendRequest(new GroupListRequest(
+                    client, RaftPeerId.valueOf(address), RaftGroupId.emptyGroupId(), calls.incrementAndGet()));
+            channel.ended(null);
+            return ((GroupListReply) reply).getGroupIds().getFirst().getUuid().toString();
+        } catch (IOException | RuntimeException e) {
+            channel.ended(e);
+            throw new IOException(Failures.text(e), e);
+        }
+    }
+
+    private Channel channel(String address) {
+        return Objects.requireNonNull(channels.compute(address, (_, known) -> {
+            if (known != null && known.takesRequest()) {
+                return known;
+            }
+            if (known != null) {
+                known.close();
+            }
+            Channel next = new Channel(address, known != null);
+            next.takesRequest();
+            return next;
+        }));
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(Channel::close);
+        channels.clear();
+    }
+}

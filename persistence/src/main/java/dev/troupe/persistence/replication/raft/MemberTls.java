@@ -1,0 +1,170 @@
+package dev.troupe.persistence.replication.raft;
+
+import dev.troupe.pki.AuthorityTrust;
+import dev.troupe.pki.Identity;
+import dev.troupe.pki.IdentityFile;
+import dev.troupe.pki.NodeIdentity;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.jspecify.annotations.Nullable;
+
+/** Mutual TLS between members. Whoever connects can change the log, so only certificates of control nodes are accepted. */
+final class MemberTls {
+    private MemberTls() {}
+
+    /** @param directory with the node's certificate, which is read again after its renewal */
+    static Parameters parameters(Path directory) throws IOException {
+        X509Certificate authority = Identity.readCertificate(directory.resolve("ca.crt"));
+        IdentityFile identity = new IdentityFile(directory.resolve("node.crt"), directory.resolve("node.key"));
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.TLS.setConf(
+                parameters,
+                GrpcTlsConfig.newBuilder()
+                        .setName("troupe")
+                        .setKeyManager(new CurrentKey(identity))
+                        .setTrustManager(new ControlNodesOnly(new AuthorityTrust(authority, InstantSource.system())))
+                        .setMutualTls(true)
+                        .setSslProvider(SslProvider.JDK)
+                        .setProtocols("TLSv1.3")
+                        .build());
+        return parameters;
+    }
+
+    /** The certificate that is in the files when a handshake begins. Its serial number is the alias. */
+    private static final class CurrentKey extends X509ExtendedKeyManager {
+        private final IdentityFile file;
+        private final Map<String, Identity> byAlias = new ConcurrentHashMap<>();
+
+        CurrentKey(IdentityFile file) {
+            this.file = file;
+        }
+
+        private @Nullable String alias(String... keyTypes) {
+            Identity identity = file.get();
+            String alias = identity.certificate().getSerialNumber().toString();
+            byAlias.put(alias, identity);
+            return List.of(keyTypes).contains(identity.key().getAlgorithm()) ? alias : null;
+        }
+
+        @Override
+        public @Nullable String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
+            return alias(types);
+        }
+
+        @Override
+        public @Nullable String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
+            return alias(type);
+        }
+
+        @Override
+        public @Nullable String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+            return alias(types);
+        }
+
+        @Override
+        public @Nullable String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+            return alias(type);
+        }
+
+        @Override
+        public String[] getClientAliases(String type, Principal[] issuers) {
+            return Stream.ofNullable(alias(type)).toArray(String[]::new);
+        }
+
+        @Override
+        public String[] getServerAliases(String type, Principal[] issuers) {
+            return getClientAliases(type, issuers);
+        }
+
+        @Override
+        public X509Certificate[] getCertificateChain(String alias) {
+            return new X509Certificate[] {
+                Objects.requireNonNull(byAlias.get(alias)).certificate()
+            };
+        }
+
+        @Override
+        public PrivateKey getPrivateKey(String alias) {
+            return Objects.requireNonNull(byAlias.get(alias)).key();
+        }
+    }
+
+    /** The CA also signs certificates of workers and users. */
+    private static final class ControlNodesOnly extends X509ExtendedTrustManager {
+        private final AuthorityTrust authority;
+
+        ControlNodesOnly(AuthorityTrust authority) {
+            this.authority = authority;
+        }
+
+        private static void requireControlNode(X509Certificate[] chain) throws CertificateException {
+            if (!NodeIdentity.isOfControlNode(chain[0])) {
+                throw new CertificateException(
+                        chain[0].getSubjectX500Principal() + " is not a control node of this cluster");
+            }
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            authority.checkClientTrusted(chain, type);
+            requireControlNode(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
+            authority.checkClientTrusted(chain, type, socket);
+            requireControlNode(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
+            authority.checkClientTrusted(chain, type, engine);
+            requireControlNode(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            authority.checkServerTrusted(chain, type);
+            requireControlNode(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
+            authority.checkServerTrusted(chain, type, socket);
+            requireControlNode(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
+            authority.checkServerTrusted(chain, type, engine);
+            requireControlNode(chain);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return authority.getAcceptedIssuers();
+        }
+    }
+}

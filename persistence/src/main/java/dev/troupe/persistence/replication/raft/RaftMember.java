@@ -1,0 +1,224 @@
+package dev.troupe.persistence.replication.raft;
+
+import dev.troupe.persistence.replication.plan.Roles;
+import dev.troupe.persistence.replication.state.GroupState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.LifeCycle;
+
+/** This node's Raft server. */
+public final class RaftMember implements AutoCloseable {
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final RaftGroupId group;
+    private final ClientId client = ClientId.randomId();
+    private final AtomicLong calls = new AtomicLong();
+
+    /** Opens the log, or creates it. Nothing runs until {@link #start}. */
+    public RaftMember(RaftOptions options, String id, GroupState state, LogListener listener) throws IOException {
+        this.group = RaftGroupId.valueOf(UUID.fromString(state.group()));
+        // These roles count only until the log names some.
+        boolean founder = state.members().size() == 1;
+        List<RaftPeer> peers = state.members().stream()
+                .map(member -> peer(
+                        member.id(), member.address(), founder || !member.id().equals(id)))
+                .toList();
+        this.server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(id))
+                .setGroup(RaftGroup.valueOf(group, peers))
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setStateMachine(new LogStateMachine(listener))
+                .setProperties(options.server())
+                .setParameters(options.tls())
+                .build();
+        this.division = server.getDivision(group);
+    }
+
+    private static RaftPeer peer(String id, String address, boolean votes) {
+        return RaftPeer.newBuilder()
+                .setId(id)
+                .setAddress(address)
+                .setStartupRole(votes ? RaftPeerRole.FOLLOWER : RaftPeerRole.LISTENER)
+                .build();
+    }
+
+    public void start() throws IOException {
+        server.start();
+    }
+
+    /** The roles in this member's log, committed or not. */
+    public Roles roles() {
+        RaftConfiguration configuration = division.getRaftConf();
+        return configuration.getLogEntryIndex() < 0
+                ? Roles.UNKNOWN
+                : new Roles(
+                        ids(configuration.getCurrentPeers(RaftPeerRole.FOLLOWER)),
+                        ids(configuration.getCurrentPeers(RaftPeerRole.LISTENER)),
+                        ids(configuration.getPreviousPeers(RaftPeerRole.FOLLOWER)));
+    }
+
+    private static Set<String> ids(Collection<RaftPeer> peers) {
+        return peers.stream().map(peer -> peer.getId().toString()).collect(Collectors.toSet());
+    }
+
+    /** The addresses of all members that have a role, by their ids. */
+    public Map<String, String> addresses() {
+        Map<String, String> addresses = new HashMap<>();
+        for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
+            division.getRaftConf()
+                    .getAllPeers(role)
+                    .forEach(peer -> addresses.put(peer.getId().toString(), peer.getAddress()));
+        }
+        return addresses;
+    }
+
+    /** The index of the entry that names the {@link #roles}. */
+    public long rolesIndex() {
+        return division.getRaftConf().getLogEntryIndex();
+    }
+
+    /** The id of the leader, as far as this member knows; empty during an election. */
+    public Optional<String> leader() {
+        return Optional.ofNullable(division.getInfo().getLeaderId()).map(RaftPeerId::toString);
+    }
+
+    /** Whether this member considers itself the leader, and has committed an entry of its term. */
+    public boolean leads() {
+        return division.getInfo().isLeader() && division.getInfo().isLeaderReady();
+    }
+
+    public long term() {
+        return division.getInfo().getCurrentTerm();
+    }
+
+    public long committed() {
+        return division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** The first entry that waits for the disk; empty if none does. */
+    public OptionalLong unflushed() {
+        RaftLog log = division.getRaftLog();
+        long flushed = log.getFlushIndex();
+        TermIndex last = log.getLastEntryTermIndex();
+        return last != null && last.getIndex() > flushed ? OptionalLong.of(flushed + 1) : OptionalLong.empty();
+    }
+
+    /** Why this server will not work again without a restart; empty if it does. */
+    public Optional<String> defect() {
+        if (!division.getInfo().isAlive()) {
+            return Optional.of("the Raft server has stopped, after an error or a pause of a minute");
+        }
+        // A server that starts without a role stays inactive when it becomes a listener.
+        boolean inactive = division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
+                && roles().contains(division.getId().toString());
+        return inactive ? Optional.of("the Raft server has started before it had a role") : Optional.empty();
+    }
+
+    /** Appends a command to the log; completes when it is committed. Fails unless this member leads. */
+    public CompletableFuture<Void> append(byte[] entry) {
+        RaftClientRequest request = RaftClientRequest.newBuilder()
+                .setClientId(client)
+                .setServerId(server.getId())
+                .setGroupId(group)
+                .setCallId(calls.incrementAndGet())
+                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
+        return succeeding(() -> server.submitClientRequestAsync(request));
+    }
+
+    /**
+     * Changes the roles, unless they are not {@code before} any more. Fails unless this member leads.
+     *
+     * @param addresses of all members, by their ids
+     */
+    public CompletableFuture<Void> assign(Roles before, Roles after, Map<String, String> addresses) {
+        SetConfigurationRequest.Arguments change = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(peers(before.voters(), true, addresses))
+                .setListenersInCurrentConf(peers(before.listeners(), false, addresses))
+                .setServersInNewConf(peers(after.voters(), true, addresses))
+                .setListenersInNewConf(peers(after.listeners(), false, addresses))
+                .build();
+        return succeeding(() -> server.setConfigurationAsync(
+                new SetConfigurationRequest(client, server.getId(), group, calls.incrementAndGet(), change)));
+    }
+
+    private static List<RaftPeer> peers(Set<String> ids, boolean vote, Map<String, String> addresses) {
+        return ids.stream()
+                .map(id -> peer(id, Objects.requireNonNull(addresses.get(id), id), vote))
+                .toList();
+    }
+
+    /** Makes another voter the leader. Fails unless this member leads. */
+    public CompletableFuture<Void> handOver(String voter, Duration timeout) {
+        return succeeding(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(
+                client,
+                server.getId(),
+                group,
+                calls.incrementAndGet(),
+                RaftPeerId.valueOf(voter),
+                timeout.toMillis())));
+    }
+
+    private static CompletableFuture<Void> succeeding(Callable<CompletableFuture<RaftClientReply>> request) {
+        try {
+            return request.call().thenAccept(MemberChannels::requireSuccess);
+        } catch (Exception e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Deletes the closed files of the log that end at or before this index. */
+    public CompletableFuture<Long> purge(long index) {
+        RaftLog log = division.getRaftLog();
+        return index < log.getStartIndex() ? CompletableFuture.completedFuture(index) : log.purge(index);
+    }
+
+    /**
+     * Replaces Raft's connection to a member. After a long outage, TCP and gRPC would wait up to two minutes with their next
+     * attempt. Blocks for some seconds.
+     */
+    public void reconnect(String address) {
+        addresses().forEach((id, at) -> {
+            if (at.equals(address)) {
+                server.getServerRpc().handleException(RaftPeerId.valueOf(id), new IOException("it is back"), true);
+            }
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}
