@@ -39,6 +39,7 @@ catatonit catatonit catatonit'
 image_programs='busybox busybox-static busybox'
 test_programs="$image_programs
 strace strace strace
+mkfs.ext4 e2fsprogs e2fsprogs
 git git git
 curl curl curl
 dpkg-deb dpkg dpkg

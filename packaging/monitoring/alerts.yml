@@ -91,3 +91,35 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of the files open that it may open."
+# Only control nodes that replicate the journal have these series.
+- name: troupe-replication
+  rules:
+  - alert: JournalHasNoMajority
+    expr: max(troupe_journal_failures_tolerated) < 0 or max(troupe_journal_has_leader) == 0
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: Too few control nodes answer, so writes fail. troupe status shows which.
+  - alert: JournalSurvivesNoFailure
+    expr: min(troupe_journal_failures_tolerated) == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: One more failure of a control node would stop the cluster.
+  - alert: JournalMemberDown
+    expr: min by (member) (troupe_journal_member_up) == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The control node {{ $labels.member }} does not answer another one. Start it, or delete its Node and join a new one.
+  - alert: JournalMemberLags
+    expr: max by (member) (troupe_journal_member_lag_revisions) > 5000
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The control node {{ $labels.member }} is {{ $value }} revisions behind the others.
+  - alert: JournalElectsOften
+    expr: max(delta(troupe_journal_term[15m])) > 5
+    labels: {severity: warning}
+    annotations:
+      summary: The control nodes elect leaders often. If they are slow or far apart, raise troupe.timeout-scale.

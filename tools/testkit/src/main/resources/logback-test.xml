@@ -6,5 +6,6 @@
   </appender>
   <logger name="com.zaxxer.hikari" level="ERROR"/>
   <logger name="org.apache.pekko" level="ERROR"/>
+  <logger name="org.apache.ratis" level="OFF"/>
   <root level="WARN"><appender-ref ref="console"/></root>
 </configuration>

@@ -51,7 +51,6 @@ class JoiningCommandsTest {
         init --database=jdbc:mysql://db              | must be embedded or jdbc:postgresql
         init --database=jdbc:postgresql://db/troupe?password=x | //db/troupe: with this URL nodes do not verify
         init --database=jdbc:postgresql://db/troupe?sslmode=require | or give --allow-insecure-database
-        init --upload-certs                          | need a common database
         init --token=abc                             | not of the form
         init --token-ttl=1d                          | written as 24h
         init --register-with-taints=a=b              | KEY=VALUE:EFFECT

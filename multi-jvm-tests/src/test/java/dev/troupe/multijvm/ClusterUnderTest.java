@@ -3,6 +3,7 @@ package dev.troupe.multijvm;
 import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
 import dev.troupe.node.adapter.ContainerdImages;
@@ -59,6 +60,11 @@ public final class ClusterUnderTest implements AutoCloseable {
         return new ClusterUnderTest(
                         newDirectory(), new LocalCluster.Spec(nodes, controlNodes, "embedded", "containerd", true))
                 .started();
+    }
+
+    /** A cluster of several control nodes that share one database of the cluster's own. */
+    public static ClusterUnderTest startWithSharedDatabase(int nodes) throws IOException {
+        return on(newDirectory(), nodes, ClusterState.SHARED).started();
     }
 
     /** A cluster of several nodes that is not started yet, so that its own database can be connected to its network. */

@@ -88,9 +88,10 @@ public final class Persistence implements Extension {
     private final CompactionTimer compaction;
     private final SecretSweeper secrets;
 
-    private Persistence(ActorSystem<?> system, PersistenceSettings settings) throws IOException, SQLException {
+    private Persistence(ActorSystem<?> system, PersistenceSettings settings, @Nullable EmbeddedPostgres embedded)
+            throws IOException, SQLException {
         this.exit = new NodeExit(system);
-        this.embedded = settings.isEmbedded() ? EmbeddedPostgres.start(settings.embedded()) : null;
+        this.embedded = embedded;
         this.database = new Database(address(settings, embedded), settings.connectTimeout(), settings.connections());
         database.starting(true);
         database.migrate(settings.startTimeout());
@@ -139,8 +140,10 @@ public final class Persistence implements Extension {
     }
 
     static Persistence create(ActorSystem<?> system, PersistenceSettings settings) {
+        EmbeddedPostgres embedded = null;
         try {
-            Persistence persistence = new Persistence(system, settings);
+            embedded = settings.isEmbedded() ? EmbeddedPostgres.start(settings.embedded()) : null;
+            Persistence persistence = new Persistence(system, settings, embedded);
             CoordinatedShutdown.get(system)
                     .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "troupe-persistence", () -> {
                         persistence.close();
@@ -148,6 +151,9 @@ public final class Persistence implements Extension {
                     });
             return persistence;
         } catch (IOException | SQLException e) {
+            if (embedded != null) {
+                embedded.close();
+            }
             throw new IllegalStateException("cannot start persistence: " + Failures.text(e), e);
         }
     }

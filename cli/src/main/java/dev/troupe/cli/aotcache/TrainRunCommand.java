@@ -1,5 +1,6 @@
 package dev.troupe.cli.aotcache;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.persistence.database.DatabaseAddress;
@@ -113,6 +114,11 @@ public final class TrainRunCommand implements Callable<Integer> {
         settings.put("pekko.coordinated-shutdown.exit-jvm", "off");
         // Both nodes are in this JVM: silence only means that the machine is busy.
         settings.put("pekko.cluster.failure-detector.acceptable-heartbeat-pause", "1h");
+        // The second node uses the first one's database as an external one, so that the cache gets no classes of Raft.
+        Config usual = ConfigFactory.load().getConfig("pekko.cluster");
+        for (String path : List.of("failure-detector.implementation-class", "downing-provider-class")) {
+            settings.put("troupe.cluster.with-embedded-database.pekko.cluster." + path, usual.getString(path));
+        }
         settings.put(
                 "troupe.persistence.embedded.directory",
                 directory.resolve("database").toString());

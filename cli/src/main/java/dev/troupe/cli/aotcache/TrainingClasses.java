@@ -6,6 +6,7 @@ import dev.troupe.expression.KubernetesFunctions;
 import dev.troupe.host.process.Installation;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.csi.PluginRegistry;
+import dev.troupe.persistence.replication.Replication;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,8 +28,8 @@ final class TrainingClasses {
     private static final String SUFFIX = ".class";
 
     /** Few nodes need these, and each class of the cache costs memory, and time at each start. */
-    private static final List<String> RARE =
-            directories(Main.class, CustomSchema.class, KubernetesFunctions.class, PluginRegistry.class);
+    private static final List<String> RARE = directories(
+            Main.class, CustomSchema.class, KubernetesFunctions.class, PluginRegistry.class, Replication.class);
 
     private TrainingClasses() {}
 

@@ -29,7 +29,7 @@ public final class LocalDisk {
     private @Nullable ScheduledExecutorService filler;
 
     /** @param folder on this file system */
-    LocalDisk(Path folder) {
+    public LocalDisk(Path folder) {
         this.folder = folder;
         this.file = folder.resolve("chaos.fill");
     }

@@ -167,8 +167,8 @@ class NodeJoinHandlerTest {
                 .as("with which an older version would found a cluster")
                 .isNotEqualTo("embedded");
         assertThat(embedded.admit(request("k02", "192.0.2.2", "worker"), WORKER_TOKEN)
-                        .number())
-                .isEqualTo(2);
+                        .control())
+                .isNull();
     }
 
     @Test

@@ -26,7 +26,7 @@ class ITChaos {
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void clientsSeeOneClusterThatForgetsNothing() throws Exception {
-        ChaosReport report = ChaosRun.run(new ChaosRun.Settings(3, TIME, seed), System.out::println);
+        ChaosReport report = ChaosRun.run(new ChaosRun.Settings(3, TIME, seed, false), System.out::println);
         System.out.println("ITChaos: " + report.line());
         assertThat(report.violations()).as("seed %d", seed).isEmpty();
         assertThat(report.faultCount()).isPositive();

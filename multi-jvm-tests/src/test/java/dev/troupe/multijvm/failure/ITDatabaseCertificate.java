@@ -26,7 +26,7 @@ class ITDatabaseCertificate {
 
     @Test
     void isRenewedWhileNodesUseTheDatabase() throws Exception {
-        try (ClusterUnderTest cluster = ClusterUnderTest.start(2)) {
+        try (ClusterUnderTest cluster = ClusterUnderTest.startWithSharedDatabase(2)) {
             Path directory = cluster.directory();
             Path pki = ClusterDirectory.of(directory).pki();
             CertificateAuthority authority =

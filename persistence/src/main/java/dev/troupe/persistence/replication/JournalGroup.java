@@ -22,16 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The control nodes that replicate the journal, as one of them uses them. */
 public final class JournalGroup implements Replicas {
     static final String NO_MAJORITY = "no majority of the control nodes confirms it";
 
-    private static final Logger LOG = LoggerFactory.getLogger(JournalGroup.class);
     private static final Duration LONGEST_REMOVAL = Duration.ofSeconds(10);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final LocalMember member;
     private final MemberStandings standings;
@@ -180,11 +177,11 @@ public final class JournalGroup implements Replicas {
             standings.serving(false);
             upkeep.handOver("it stops").join();
             long end = System.nanoTime() + LONGEST_REMOVAL.toNanos();
-            while (!member.wanted().contains(self()) && roles().contains(self()) && System.nanoTime() - end < 0) {
+            while (!member.wanted().contains(self()) && !standings.isDismissed() && System.nanoTime() - end < 0) {
                 LockSupport.parkNanos(LOOK_NANOS);
+                standings.refresh().join();
             }
         }
-        LOG.debug("{} stops at revision {}", self(), state().head());
         MemberMetrics.closed(standings);
         upkeep.close();
         copies.close();

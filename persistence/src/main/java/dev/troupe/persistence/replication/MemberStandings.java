@@ -39,7 +39,7 @@ final class MemberStandings {
      * @param applied the index up to which it has applied the log
      * @param serving whether it works as a control node
      */
-    record Standing(long applied, GroupState state, boolean serving) {}
+    record Standing(long applied, GroupState state, Roles roles, boolean serving) {}
 
     /**
      * The last answer of a member.
@@ -52,7 +52,14 @@ final class MemberStandings {
     MemberStandings(LocalMember member) {
         this.member = member;
         this.timeout = member.settings().scale().millis(ANSWER_MILLIS);
-        member.questions().answer(TOPIC, _ -> new Standing(member.applied().get(), member.state(), serving));
+        member.questions()
+                .answer(
+                        TOPIC,
+                        _ -> new Standing(
+                                member.applied().get(),
+                                member.state(),
+                                member.raft().roles(),
+                                serving));
     }
 
     void serving(boolean now) {
@@ -97,6 +104,14 @@ final class MemberStandings {
     /** The members that have answered the last question. */
     Set<String> live() {
         return those(Heard::answers);
+    }
+
+    /** Whether another member knows that this one has no role. The leader does not send the last step of a removal. */
+    boolean isDismissed() {
+        return !those(last -> last.answers()
+                        && !last.standing().roles().voters().isEmpty()
+                        && !last.standing().roles().contains(member.id()))
+                .isEmpty();
     }
 
     /** The members that could vote without delaying anything. */

@@ -27,9 +27,9 @@ public final class NodeExit {
         this.system = system;
     }
 
-    /** Ends the JVM at once: the node has nothing to hand over, and what it knows may be wrong. Does not block. */
+    /** Ends the JVM at once: the node has nothing to hand over, and what it knows may be wrong. A removed node finishes its stop. Does not block. */
     public void restart(String why) {
-        if (restarting.getAndSet(true)) {
+        if (stopping.get() || restarting.getAndSet(true)) {
             return;
         }
         boolean ownsJvm = system.settings().config().getBoolean("pekko.coordinated-shutdown.exit-jvm");

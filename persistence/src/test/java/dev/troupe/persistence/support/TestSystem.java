@@ -3,6 +3,7 @@ package dev.troupe.persistence.support;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.persistence.database.DatabaseAddress;
+import java.util.Map;
 
 /** Configurations of actor systems for tests. */
 public final class TestSystem {
@@ -10,16 +11,22 @@ public final class TestSystem {
 
     /** A single node whose journal is in this database. */
     public static Config local(DatabaseAddress database) {
+        return ConfigFactory.parseMap(Map.of(
+                        "database", database.jdbcUrl(), "user", database.user(), "password", database.password()))
+                .atPath("troupe.persistence")
+                .withFallback(embedded());
+    }
+
+    /** A single node with an embedded database, for which the caller names a directory. */
+    public static Config embedded() {
         return ConfigFactory.parseString("""
-                        troupe.persistence { database = "%s", user = "%s", password = "%s" }
                         pekko {
                           loglevel = WARNING
                           loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
                           persistence.journal.plugin = troupe.journal
                           persistence.snapshot-store.plugin = troupe.snapshot-store
                         }
-                        """.formatted(database.jdbcUrl(), database.user(), database.password()))
-                .withFallback(ConfigFactory.load());
+                        """).withFallback(ConfigFactory.load());
     }
 
     /** A node of a cluster on 127.0.0.1. */

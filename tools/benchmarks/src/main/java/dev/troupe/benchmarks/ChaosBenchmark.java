@@ -24,11 +24,16 @@ final class ChaosBenchmark implements Callable<Integer> {
     @Option(names = "--seed", description = "The seed of an earlier run, to repeat its faults.")
     private @Nullable Long seed;
 
+    @Option(
+            names = "--shared-database",
+            description = "The nodes share one database, and do not replicate the journal.")
+    private boolean sharedDatabase;
+
     @Override
     public Integer call() throws Exception {
         long chosen = seed == null ? new Random().nextLong() : seed;
-        ChaosReport report =
-                ChaosRun.run(new ChaosRun.Settings(nodes, Duration.ofMinutes(minutes), chosen), System.out::println);
+        ChaosReport report = ChaosRun.run(
+                new ChaosRun.Settings(nodes, Duration.ofMinutes(minutes), chosen, sharedDatabase), System.out::println);
         System.out.println("chaos seed=" + chosen + ' ' + report.line());
         return report.violations().isEmpty() ? 0 : 1;
     }

@@ -17,8 +17,9 @@ public final class ChaosRun {
      * @param nodes how many, all of them control nodes; at least three, so that a majority survives the loss of one
      * @param duration after which no further fault begins
      * @param seed of all random choices; the timing of threads and of the network still varies
+     * @param sharedDatabase whether the nodes share one database, as with an external one, and do not replicate the journal
      */
-    public record Settings(int nodes, Duration duration, long seed) {
+    public record Settings(int nodes, Duration duration, long seed, boolean sharedDatabase) {
         private static final int FEWEST_NODES = 3;
 
         public Settings {
@@ -38,7 +39,7 @@ public final class ChaosRun {
     public static ChaosReport run(Settings settings, Consumer<String> say) throws IOException, InterruptedException {
         say.accept("chaos: seed " + settings.seed());
         Random random = new Random(settings.seed());
-        try (ChaosCluster cluster = ChaosCluster.start(settings.nodes())) {
+        try (ChaosCluster cluster = ChaosCluster.start(settings.nodes(), settings.sharedDatabase())) {
             long end = System.nanoTime() + settings.duration().toNanos();
             Faults faults = new Faults(cluster, random);
             ChaosReport report = ChaosReport.NOTHING;

@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.cluster;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.client.JournalStatus;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
@@ -10,6 +11,7 @@ import dev.troupe.host.process.ProcessExit;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.SmallImages;
+import dev.troupe.protocol.history.JournalMembers;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -169,6 +172,12 @@ public final class BenchCluster implements AutoCloseable {
     /** Simulates a power failure of a node. Returns when all of it has ended. */
     public void kill(String node) {
         cluster.node(node).kill();
+    }
+
+    /** The node that leads a replicated journal. */
+    public Optional<String> leader() throws IOException {
+        Credentials administrator = Credentials.read(directory.kubeconfig());
+        return JournalStatus.of(administrator, List.of(administrator.server())).flatMap(JournalMembers::leader);
     }
 
     /** Starts a node again; returns when it is Ready. */

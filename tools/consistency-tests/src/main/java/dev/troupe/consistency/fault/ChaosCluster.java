@@ -3,20 +3,28 @@ package dev.troupe.consistency.fault;
 import dev.troupe.cli.chaos.ClusterDamage;
 import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.client.JournalStatus;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalNode;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.SmallImages;
+import dev.troupe.protocol.history.JournalMembers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
-/** An isolated cluster for faults, with a database whose disk can be full. Closing it removes everything. */
+/** An isolated cluster for faults, whose databases have disks of their own. Closing it removes everything. */
 public final class ChaosCluster implements AutoCloseable {
     /** The image of the pods, which is built from the host's busybox. */
     public static final String IMAGE = "localhost/troupe-chaos:1";
@@ -24,24 +32,24 @@ public final class ChaosCluster implements AutoCloseable {
     private final ClusterDirectory directory;
     private final LocalCluster cluster;
     private final ClusterDamage damage;
-    private final SmallDisk disk;
+    private final Map<String, NodeDisk> disks = new LinkedHashMap<>();
     private final LocalCluster.Spec spec;
 
-    private ChaosCluster(ClusterDirectory directory, int nodes) {
+    private ChaosCluster(ClusterDirectory directory, int nodes, boolean sharedDatabase) {
         this.directory = directory;
         this.cluster = new LocalCluster(directory, System.err::println);
         this.damage = new ClusterDamage(cluster);
-        this.disk = new SmallDisk(directory.data(ClusterState.DATABASE_HOST));
-        this.spec = new LocalCluster.Spec(nodes, nodes, "embedded", "containerd", true);
+        this.spec = new LocalCluster.Spec(
+                nodes, nodes, sharedDatabase ? ClusterState.SHARED : "embedded", "containerd", true);
     }
 
     /** Creates a cluster. @param nodes how many, all of them control nodes; at least two */
-    public static ChaosCluster start(int nodes) throws IOException {
+    public static ChaosCluster start(int nodes, boolean sharedDatabase) throws IOException {
         Path root = Files.createTempDirectory("tc"); // short, because the paths of unix sockets are limited
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
-        ChaosCluster made = new ChaosCluster(ClusterDirectory.of(root), nodes);
-        made.disk.mount();
+        ChaosCluster made = new ChaosCluster(ClusterDirectory.of(root), nodes, sharedDatabase);
         try {
+            made.createDisks();
             made.cluster.up(made.spec);
             made.loadImage();
             return made;
@@ -49,6 +57,55 @@ public final class ChaosCluster implements AutoCloseable {
             made.close();
             throw failure;
         }
+    }
+
+    private void createDisks() throws IOException {
+        if (hasSharedDatabase()) {
+            createDisk(ClusterState.DATABASE_HOST, directory.data(ClusterState.DATABASE_HOST));
+        }
+        for (int number = 1; !hasSharedDatabase() && number <= spec.nodes(); number++) {
+            createDisk("node-" + number, directory.data("node-" + number).resolve("database"));
+        }
+    }
+
+    private void createDisk(String host, Path folder) throws IOException {
+        NodeDisk disk = new NodeDisk(directory.root().resolve(host + ".disk"), folder);
+        disk.create();
+        disks.put(host, disk);
+    }
+
+    boolean hasSharedDatabase() {
+        return spec.database().equals(ClusterState.SHARED);
+    }
+
+    /** The node that leads a replicated journal. */
+    Optional<String> leader() {
+        try {
+            return JournalStatus.of(Credentials.read(directory.kubeconfig()), servers())
+                    .flatMap(JournalMembers::leader);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the kubeconfig", e);
+        }
+    }
+
+    LocalNode node(String name) {
+        return cluster.node(name);
+    }
+
+    /** Network and disks go first, so that the nodes cannot finish anything while they are killed. */
+    void cutPower(List<String> nodes) {
+        List<NodeDisk> lost =
+                nodes.stream().filter(disks::containsKey).map(this::disk).toList();
+        nodes.forEach(name -> node(name).partition());
+        lost.forEach(NodeDisk::powerOff);
+        nodes.parallelStream().forEach(name -> node(name).kill());
+        lost.forEach(NodeDisk::powerOn);
+    }
+
+    /** Starts all nodes at once; returns when they are Ready. */
+    void startAll() {
+        nodeNames().forEach(name -> node(name).heal());
+        cluster.up(spec);
     }
 
     private void loadImage() throws IOException {
@@ -108,8 +165,9 @@ public final class ChaosCluster implements AutoCloseable {
         return damage;
     }
 
-    SmallDisk disk() {
-        return disk;
+    /** @param host a node, or the host of the shared database */
+    NodeDisk disk(String host) {
+        return Objects.requireNonNull(disks.get(host), host);
     }
 
     @Override
@@ -117,7 +175,7 @@ public final class ChaosCluster implements AutoCloseable {
         try {
             cluster.down();
         } finally {
-            disk.unmount();
+            disks.values().forEach(NodeDisk::unmount);
             cluster.purge();
         }
     }

@@ -18,25 +18,44 @@ import java.util.Random;
 public record Fault(FaultKind kind, String where, Runnable begin, Runnable end) {
     private static final String DATABASE = ClusterState.DATABASE_HOST;
 
-    /** A fault of this kind in a random place. */
+    /** A fault of this kind in a random place; every second one hits the journal's leader. */
     static Fault random(FaultKind kind, ChaosCluster cluster, Random random) {
         List<String> names = cluster.nodeNames();
-        String name = names.get(random.nextInt(names.size()));
+        String any = names.get(random.nextInt(names.size()));
+        String name = random.nextBoolean() ? cluster.leader().orElse(any) : any;
+        String database = cluster.hasSharedDatabase() ? DATABASE : name;
         return switch (kind) {
-            case POWER_CUT -> of(kind, cluster, Damage.of(Damage.Kind.POWER_CUT, name));
+            case POWER_CUT ->
+                new Fault(
+                        kind,
+                        name,
+                        () -> cluster.cutPower(List.of(name)),
+                        () -> cluster.node(name).start());
+            case BLACKOUT -> new Fault(kind, "all nodes", () -> cluster.cutPower(names), cluster::startAll);
+            case WIPED_DISK ->
+                new Fault(kind, name, () -> cluster.cutPower(List.of(name)), () -> {
+                    cluster.node(name).wipe();
+                    cluster.node(name).start();
+                });
+            case HUNG_DISK ->
+                new Fault(
+                        kind,
+                        name,
+                        () -> cluster.disk(name).hang(true),
+                        () -> cluster.disk(name).hang(false));
             case CRASH -> of(kind, cluster, Damage.of(Damage.Kind.CRASH, name));
             case PAUSE -> of(kind, cluster, Damage.of(Damage.Kind.PAUSE, name));
             case CABLE -> of(kind, cluster, Damage.of(Damage.Kind.CABLE, name));
             case ONE_WAY -> of(kind, cluster, Damage.loss(name, some(others(names, name), random)));
             case SPLIT -> of(kind, cluster, pairs(names, random));
             case DATABASE_UNREACHABLE -> of(kind, cluster, cutFromDatabase(some(names, random)));
-            case DATABASE_RESTART -> of(kind, cluster, Damage.of(Damage.Kind.DATABASE_STOP, DATABASE));
-            case DATABASE_CRASH -> of(kind, cluster, Damage.of(Damage.Kind.DATABASE_CRASH, DATABASE));
+            case DATABASE_RESTART -> of(kind, cluster, Damage.of(Damage.Kind.DATABASE_STOP, database));
+            case DATABASE_CRASH -> of(kind, cluster, Damage.of(Damage.Kind.DATABASE_CRASH, database));
             case FULL_DISK ->
-                new Fault(kind, DATABASE, cluster.disk()::fill, () -> {
-                    cluster.disk().free();
+                new Fault(kind, database, cluster.disk(database).space()::fill, () -> {
+                    cluster.disk(database).space().free();
                     // A server without space for its log ends.
-                    cluster.damage().repair(Damage.of(Damage.Kind.DATABASE_CRASH, DATABASE));
+                    cluster.damage().repair(Damage.of(Damage.Kind.DATABASE_CRASH, database));
                 });
         };
     }

@@ -2,7 +2,10 @@ package dev.troupe.consistency.fault;
 
 /** The kinds of faults. */
 public enum FaultKind {
-    /** A power failure: a node loses its network, JVM, runtime and containers at once. It is started again. */
+    /**
+     * A power failure: a node loses its network, JVM, runtime and containers at once, and what its database and log have not
+     * synced. It is started again.
+     */
     POWER_CUT,
     /** A node's JVM is killed with SIGKILL, while runtime and containers keep running. It is started again. */
     CRASH,
@@ -14,12 +17,25 @@ public enum FaultKind {
     ONE_WAY,
     /** Any pairs of nodes drop each other's packets, in one direction or both. */
     SPLIT,
-    /** Some of the nodes and the database drop each other's packets. */
+    /** Some of the nodes and the shared database drop each other's packets. */
     DATABASE_UNREACHABLE,
-    /** The database is stopped in order, and started. */
+    /** A database is stopped in order, and started. */
     DATABASE_RESTART,
-    /** The database is killed with SIGKILL, and started. */
+    /** A database is killed with SIGKILL, and started. */
     DATABASE_CRASH,
-    /** The database's disk is full for a while. */
-    FULL_DISK
+    /** A database's disk is full for a while. */
+    FULL_DISK,
+    /** Every write to a node's disk waits for a while. */
+    HUNG_DISK,
+    /** A node loses power, and comes back with an empty disk. */
+    WIPED_DISK,
+    /** All nodes lose power at once. */
+    BLACKOUT;
+
+    /** Whether it can happen to nodes that share a database, or to those that have one each. */
+    boolean fits(boolean sharedDatabase) {
+        return sharedDatabase
+                ? this != HUNG_DISK && this != WIPED_DISK && this != BLACKOUT
+                : this != DATABASE_UNREACHABLE;
+    }
 }

@@ -22,6 +22,7 @@ public final class Faults {
     public Fault draw() {
         if (left.isEmpty()) {
             List<FaultKind> kinds = new ArrayList<>(List.of(FaultKind.values()));
+            kinds.removeIf(kind -> !kind.fits(cluster.hasSharedDatabase()));
             Collections.shuffle(kinds, random);
             left.addAll(kinds);
         }

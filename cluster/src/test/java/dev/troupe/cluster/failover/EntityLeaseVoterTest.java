@@ -1,0 +1,69 @@
+package dev.troupe.cluster.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.state.GroupMember;
+import dev.troupe.persistence.replication.state.GroupState;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class EntityLeaseVoterTest {
+    private static final EntityLeaseVoter.Holder FIRST = new EntityLeaseVoter.Holder(11);
+
+    private long millis;
+    private GroupState state = state(1, 11, 22);
+    private final EntityLeaseVoter voter =
+            new EntityLeaseVoter(() -> state, new TimeoutScale(1), () -> millis * 1_000_000, 0);
+
+    private static GroupState state(long epoch, long... uids) {
+        List<GroupMember> members = LongStream.of(uids)
+                .mapToObj(uid -> new GroupMember("m" + uid, "m" + uid, "", false, 1, 1, uid, false))
+                .toList();
+        return new GroupState("group", epoch, 0, 0, 0, 0, members);
+    }
+
+    private boolean renews(long uid, long at) {
+        millis = at;
+        return voter.renew(new EntityLeaseVoter.Renewal(uid, 1500)).yes();
+    }
+
+    @Test
+    void theWaitCountsFromTheLastRenewalAndNotFromTheRevocation() {
+        assertThat(renews(11, 10_000)).isTrue();
+        millis = 11_500;
+
+        assertThat(voter.revoke(FIRST).millis()).isEqualTo(250);
+
+        assertThat(renews(11, 11_600)).as("although its state is behind").isFalse();
+        assertThat(renews(22, 11_600)).isTrue();
+    }
+
+    @Test
+    void itAssumesThatTheJvmBeforeItHasJustRenewed() {
+        millis = 500;
+        assertThat(voter.revoke(FIRST).millis()).isEqualTo(1250);
+        assertThat(renews(22, 1700)).isFalse();
+        assertThat(renews(22, 1750)).isTrue();
+    }
+
+    @Test
+    void aNewClusterWaitsForTheLeasesOfTheOneBefore() {
+        renews(11, 10_000);
+        state = state(2, 33);
+
+        assertThat(renews(11, 10_100)).isFalse();
+        assertThat(renews(33, 11_700)).isFalse();
+        assertThat(renews(33, 11_750)).isTrue();
+    }
+
+    @Test
+    void aNodeThatStillAsksIsNotSilent() {
+        renews(11, 10_000);
+        millis = 10_700;
+        assertThat(voter.isSilent(FIRST).yes()).isFalse();
+        millis = 10_750;
+        assertThat(voter.isSilent(FIRST).yes()).isTrue();
+    }
+}

@@ -1,0 +1,352 @@
+package dev.troupe.persistence.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.persistence.history.Restoration;
+import dev.troupe.persistence.journal.Continuity;
+import dev.troupe.persistence.journal.EntryCodec;
+import dev.troupe.persistence.journal.JournalException;
+import dev.troupe.persistence.replication.raft.MemberChannels;
+import dev.troupe.persistence.replication.raft.RaftOptions;
+import dev.troupe.persistence.replication.state.LogCommand;
+import dev.troupe.persistence.support.Entries;
+import dev.troupe.persistence.support.Recorder;
+import dev.troupe.persistence.support.TestNode;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.history.PointInTime;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** One group of three through its life. Each test leaves a, b and c as its voters. */
+@Isolated("members that starve elect each other in circles")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class ITMembers {
+    private static final String SECRET_ROWS =
+            "SELECT event_ser_manifest FROM event_journal WHERE starts_with(persistence_id, 'secrets/') ORDER BY ordering";
+
+    private final TestMembers members = new TestMembers();
+
+    ITMembers() throws IOException {}
+
+    @AfterAll
+    void stop() {
+        members.close();
+    }
+
+    private static ResourceKey map(String name) {
+        return new ResourceKey("configmaps", "default", name);
+    }
+
+    private static ResourceKey secret(String name) {
+        return new ResourceKey("secrets", "default", name);
+    }
+
+    private String value(String node, ResourceKey key) {
+        members.node(node).passivate(key);
+        return Objects.requireNonNull(members.node(node).get(key).object())
+                .tree()
+                .at("/data/k")
+                .asText();
+    }
+
+    private void remove(String name) {
+        assertThat(members.group("a").canSpare(members.group(name).self())).isTrue();
+        assertThat(members.group("a")
+                        .decide(new LogCommand.Remove(members.group(name).self())))
+                .isTrue();
+        members.awaitExit(name);
+    }
+
+    @Test
+    @Order(1)
+    void growsToFiveAndShrinksToThreeWhileAClientWrites() throws Exception {
+        TestNode first = members.start("a");
+        first.put(secret("early"), "hunter2");
+        long from = first.put(map("early"), "from the single node").revision();
+        Recorder watch = new Recorder();
+        first.feed().subscribe(FeedFilter.of("configmaps"), from, watch);
+        List<String> written = new CopyOnWriteArrayList<>();
+        CountDownLatch done = new CountDownLatch(1);
+        FutureTask<Boolean> writer = new FutureTask<>(() -> {
+            for (int i = 0; !done.await(20, TimeUnit.MILLISECONDS); i++) {
+                written.add("ADDED m" + i + "@" + first.put(map("m" + i), "x").revision());
+            }
+            return true;
+        });
+        Thread.startVirtualThread(writer);
+
+        members.replicate();
+        members.start("b");
+        members.awaitRoles(1, 1);
+        members.start("c");
+        members.awaitRoles(3, 0);
+        members.start("d");
+        members.awaitRoles(3, 1);
+        members.start("e");
+        members.awaitRoles(5, 0);
+        assertThat(members.differences("e", 5)).isEmpty();
+        remove("e");
+        remove("d");
+        members.awaitRoles(3, 0);
+        done.countDown();
+
+        assertThat(writer.get()).isTrue();
+        await().untilAsserted(() -> assertThat(watch.heard()).isEqualTo(written));
+        assertThat(value("c", secret("early"))).isEqualTo("hunter2");
+        assertThat(members.node("c").persistence().history().revisionAt(new PointInTime.Revision(from)))
+                .isEqualTo(from);
+        assertThat(members.differences("b", 3)).isEmpty();
+        assertThatThrownBy(() -> members.start("e"))
+                .hasStackTraceContaining("e was removed from the journal's members");
+        EmbeddedPostgres.stopRunning(members.settings("e").directory().resolveSibling(""));
+    }
+
+    @Test
+    @Order(2)
+    void refusesOneJobAndStoresTheOthers() {
+        members.node("a").put(map("twice"), "first");
+        TestNode other = members.node("b");
+        List<CompletableFuture<Void>> jobs = Stream.of(
+                        other.append(Entries.creation(map("twice"), "stale"), 1),
+                        other.append(Entries.creation(map("huge"), "x".repeat(RaftOptions.MAX_ENTRY_BYTES)), 1),
+                        other.append(Entries.creation(map("n".repeat(700)), "x"), 1),
+                        other.append(
+                                Entries.creation(map("largest"), "x".repeat(RaftOptions.MAX_ENTRY_BYTES - 1000)), 1))
+                .map(CompletionStage::toCompletableFuture)
+                .toList();
+
+        assertThatThrownBy(jobs.get(0)::join).hasCauseInstanceOf(JournalException.Refused.class);
+        assertThatThrownBy(jobs.get(1)::join).hasCauseInstanceOf(JournalException.Unwritable.class);
+        assertThatThrownBy(jobs.get(2)::join).hasCauseInstanceOf(JournalException.Unwritable.class);
+        jobs.get(3).join();
+        assertThat(value("c", map("twice"))).isEqualTo("first");
+        assertThat(value("c", map("largest")).length()).isEqualTo(RaftOptions.MAX_ENTRY_BYTES - 1000);
+    }
+
+    @Test
+    @Order(3)
+    void aMemberThatWasAwayDuringAPurgeCopiesADatabase() throws Exception {
+        TestNode node = members.node("a");
+        node.put(secret("deleted"), "hunter2");
+        members.stop("c");
+        node.put(map("meanwhile"), "one");
+        node.delete(secret("deleted"));
+        assertThat(node.persistence().history().rotateSecretKey()).isPositive();
+        node.put(secret("late"), "hunter3");
+        long compacted = node.put(map("meanwhile"), "two").revision();
+        node.persistence().history().compact(compacted);
+        for (int i = 0; i < 2; i++) {
+            members.group("a").decide(new LogCommand.Fill(new byte[RaftOptions.SEGMENT_BYTES]));
+        }
+        node.put(map("after"), "x");
+        for (String name : List.of("a", "b")) {
+            await(name + " purges")
+                    .atMost(TestMembers.PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> !isInLog(name, "meanwhile"));
+            await().untilAsserted(() -> assertThat(members.query(name, "SELECT swept FROM troupe_history"))
+                    .containsExactly("" + compacted));
+        }
+
+        members.start("c");
+        members.awaitExit("c");
+        members.start("c");
+        members.awaitRoles(3, 0);
+
+        assertThat(value("c", secret("late"))).isEqualTo("hunter3");
+        assertThat(members.node("c").persistence().history().extent().compacted())
+                .isEqualTo(compacted);
+        List<String> rows = members.query("a", SECRET_ROWS);
+        assertThat(rows).contains(EntryCodec.ERASED).hasSize(3);
+        for (String name : List.of("b", "c")) {
+            await().untilAsserted(
+                            () -> assertThat(members.query(name, SECRET_ROWS)).isEqualTo(rows));
+        }
+        members.node("c").put(map("from-c"), "x");
+        assertThat(members.differences("c", 3)).isEmpty();
+    }
+
+    private boolean isInLog(String name, String text) throws IOException {
+        try (Stream<Path> files = Files.walk(members.settings(name).directory())) {
+            for (Path file : files.filter(
+                            each -> String.valueOf(each.getFileName()).startsWith("log_"))
+                    .toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    @Test
+    @Order(4)
+    void aMemberThatHasLostItsLogJoinsUnderANewId() throws Exception {
+        String before = members.group("a").self();
+        members.stop("a");
+        FileTrees.delete(members.settings("a").directory());
+        members.certify("a", NodeIdentity.Role.CONTROL, Instant.now());
+
+        members.start("a");
+        members.awaitRoles(3, 0);
+
+        assertThat(members.group("b").roles().voters())
+                .contains(members.group("a").self())
+                .doesNotContain(before);
+        assertThat(members.differences("a", 3)).isEmpty();
+    }
+
+    @Test
+    @Order(5)
+    void aMemberWhoseDatabaseRestartsAppliesTheLostEntriesAgain() throws Exception {
+        members.node("b").put(map("unflushed"), "x");
+        EmbeddedPostgres.killRunning(members.settings("b").directory().resolveSibling(""));
+        members.awaitExit("b");
+
+        members.start("b");
+        members.awaitRoles(3, 0);
+
+        assertThat(value("b", map("unflushed"))).isEqualTo("x");
+        assertThat(members.differences("b", 3)).isEmpty();
+    }
+
+    @Test
+    @Order(6)
+    void onlyControlNodesReachTheLog() throws Exception {
+        String address = members.settings("a").address();
+        members.certify("guest", NodeIdentity.Role.WORKER, Instant.now());
+        try (MemberChannels channels = new MemberChannels(new RaftOptions(members.settings("guest")), _ -> {})) {
+            assertThatThrownBy(() -> channels.groupAt(address)).isInstanceOf(IOException.class);
+
+            members.certify("guest", NodeIdentity.Role.CONTROL, Instant.now());
+
+            await("the next connection has the renewed certificate")
+                    .ignoreExceptions()
+                    .until(
+                            () -> channels.groupAt(address),
+                            members.group("a").state().group()::equals);
+        }
+    }
+
+    @Test
+    @Order(7)
+    void aFinishedUpgradeReachesAllDatabases() throws Exception {
+        members.query("b", "INSERT INTO finished_upgrade (schema_version) VALUES (1000) RETURNING 1");
+        String newest = "SELECT max(schema_version) FROM finished_upgrade";
+
+        for (String name : List.of("a", "c", "b")) {
+            await().atMost(TestMembers.PATIENCE).until(() -> members.query(name, newest), List.of("1000")::equals);
+        }
+        for (String name : List.of("a", "b", "c")) { // or none of them would start again
+            members.query(name, "DELETE FROM finished_upgrade WHERE schema_version = 1000 RETURNING 1");
+        }
+    }
+
+    @Test
+    @Order(8)
+    void verificationFindsAMemberWithOtherData() throws Exception {
+        members.node("a").put(map("tampered"), "right");
+        members.group("c").catchUp();
+        String change =
+                "UPDATE event_journal SET event_payload = convert_to(replace(convert_from(event_payload, 'UTF8'),"
+                        + " '%s', '%s'), 'UTF8') WHERE persistence_id = 'configmaps/default/tampered' RETURNING 1";
+        members.query("c", change.formatted("right", "wrong"));
+
+        assertThat(members.differences("a", 3))
+                .containsExactly("member c: its database has other objects than that of a");
+
+        members.query("c", change.formatted("wrong", "right"));
+    }
+
+    @Test
+    @Order(9)
+    void aSurvivorKeepsWhatOnlyItsLogHas() throws Exception {
+        String survivor = members.leader();
+        List<String> lost =
+                Stream.of("a", "b", "c").filter(name -> !name.equals(survivor)).toList();
+        TestNode node = members.node(survivor);
+        members.stop(lost.get(0));
+        assertThat(members.group(survivor).canSpare(members.group(lost.get(1)).self()))
+                .isFalse();
+        long acknowledged = node.put(map("acknowledged"), "x").revision();
+        int port = members.settings(lost.get(1)).port();
+        // Its Raft server ends first, so the leader still leads when the write comes.
+        CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> members.stop(lost.get(1)));
+        await().pollInterval(Duration.ofMillis(10)).until(() -> TestMembers.isFree(port));
+        CompletableFuture<Void> undecided =
+                node.append(Entries.creation(map("uncommitted"), "x"), 1).toCompletableFuture();
+        stopping.join();
+
+        assertThatThrownBy(undecided::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        JournalException.Unavailable.class,
+                        failure -> assertThat(failure.undecided()).isTrue());
+        assertThatThrownBy(() -> node.feed().catchUp().toCompletableFuture().join())
+                .hasMessageContaining("no majority");
+        assertThat(node.feed().find(map("acknowledged"))).isPresent();
+        assertThat(node.feed().find(map("uncommitted"))).isEmpty();
+        members.stop(survivor);
+
+        ReplicationSettings settings = members.settings(survivor);
+        Path copies = settings.directory().resolveSibling("copies");
+        SurvivorRecovery.Recovered recovered =
+                Restoration.within(PersistenceSettings.from(members.config(survivor)), database -> {
+                    SurvivorRecovery recovery = new SurvivorRecovery(settings, database);
+                    assertThat(recovery.inspect().answering()).isEmpty();
+                    return recovery.run(copies);
+                });
+
+        assertThat(recovered.revision()).isEqualTo(acknowledged + 1);
+        assertThat(copies.resolve("journal.backup")).isNotEmptyFile();
+        TestNode alone = members.start(survivor);
+        assertThat(alone.persistence().group()).isEmpty();
+        assertThat(value(survivor, map("uncommitted"))).isEqualTo("x");
+        assertThat(alone.put(map("new-era"), "x").revision()).isGreaterThan(Continuity.ERA);
+        theLostMembersCannotReach(survivor, lost);
+    }
+
+    private void theLostMembersCannotReach(String survivor, List<String> lost) throws Exception {
+        members.node(survivor).persistence().replicate(1).serving();
+        members.start(lost.get(0));
+        members.start(lost.get(1));
+
+        await().atMost(TestMembers.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> members.node(lost.get(0)).put(map("old-era"), "x").exists());
+
+        members.node(survivor).put(map("new-era"), "y");
+        assertThat(members.node(survivor).feed().find(map("old-era"))).isEmpty();
+        assertThat(members.group(survivor).roles().voters()).hasSize(1);
+    }
+}

@@ -1,0 +1,202 @@
+package dev.troupe.persistence.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.persistence.database.EmbeddedSettings;
+import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.persistence.support.TestNode;
+import dev.troupe.persistence.support.TestSystem;
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.history.VerificationResult;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.CoordinatedShutdown;
+
+/** Control nodes' journals in this JVM, each with its own embedded database, and with real entities. */
+final class TestMembers implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final String HOST = "127.0.0.1";
+
+    private final Path root = TestDatabase.directory();
+    private final CertificateAuthority authority = CertificateAuthority.create("ca", Instant.now());
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+    private final Map<String, TestNode> running = new ConcurrentHashMap<>();
+
+    TestMembers() throws IOException {
+        authority.self().write(root.resolve("ca.crt"), root.resolve("ca.key"));
+    }
+
+    /** The first node has no members to join. Others keep next to nothing of the log for a member that is away. */
+    Config config(String name) {
+        List<String> join = name.equals("a") ? List.of() : List.of(HOST + ':' + port("a"));
+        Map<String, Object> settings = new HashMap<>(Map.of(
+                "troupe.machine.name",
+                name,
+                "troupe.machine.address",
+                HOST,
+                "troupe.cluster.tls.directory",
+                certificates(name).toString(),
+                "troupe.timeout-scale",
+                2,
+                "troupe.persistence.secrets-key-file",
+                root.resolve("ca.key").toString(),
+                "troupe.persistence.replication.port",
+                port(name),
+                "troupe.persistence.replication.join",
+                join,
+                "troupe.persistence.replication.kept-log-size",
+                "1 MiB"));
+        EmbeddedSettings embedded = TestDatabase.settings(root.resolve(name));
+        settings.put(
+                "troupe.persistence.embedded.directory", embedded.directory().toString());
+        settings.put("troupe.persistence.embedded.binaries", embedded.binaries().toString());
+        settings.put("troupe.persistence.embedded.system-user", embedded.systemUser());
+        return ConfigFactory.parseMap(settings).withFallback(TestSystem.embedded());
+    }
+
+    ReplicationSettings settings(String name) {
+        return ReplicationSettings.from(config(name));
+    }
+
+    private int port(String name) {
+        return ports.computeIfAbsent(name, _ -> {
+            // Below the ports that the kernel gives to connections and to the databases.
+            for (int port = 21_000 + 10 * (int) (ProcessHandle.current().pid() % 900); ; port++) {
+                if (!ports.containsValue(port) && isFree(port)) {
+                    return port;
+                }
+            }
+        });
+    }
+
+    static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port)) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    private Path certificates(String name) {
+        return root.resolve(name + "-pki");
+    }
+
+    /** Gives a node a new certificate. */
+    void certify(String name, NodeIdentity.Role role, Instant at) throws IOException {
+        Files.deleteIfExists(certificates(name).resolve("node.crt"));
+        NodeIdentity.open(certificates(name), authority, name, List.of(HOST), role, at);
+    }
+
+    /** Starts a node; all but the first join at their first start. */
+    TestNode start(String name) throws IOException {
+        if (!Files.exists(certificates(name))) {
+            certify(name, NodeIdentity.Role.CONTROL, Instant.now());
+        }
+        TestNode node = new TestNode(config(name));
+        node.persistence().group().ifPresent(JournalGroup::serving);
+        running.put(name, node);
+        return node;
+    }
+
+    /** Opens the first node's journal to others. */
+    void replicate() throws IOException, SQLException {
+        node("a").persistence().replicate(1).serving();
+    }
+
+    TestNode node(String name) {
+        return Objects.requireNonNull(running.get(name), name);
+    }
+
+    JournalGroup group(String name) {
+        return node(name).persistence().group().orElseThrow();
+    }
+
+    void stop(String name) {
+        TestNode node = Objects.requireNonNull(running.remove(name), name);
+        CoordinatedShutdown.get(node.kit().system())
+                .runAll(CoordinatedShutdown.unknownReason())
+                .toCompletableFuture()
+                .join();
+        node.close();
+    }
+
+    /** Waits until a node has ended by itself. */
+    void awaitExit(String name) {
+        await(name + " ends")
+                .atMost(PATIENCE)
+                .until(() -> CoordinatedShutdown.get(node(name).kit().system())
+                        .getShutdownReason()
+                        .isPresent());
+        stop(name);
+    }
+
+    /** Waits until all nodes that run know this many voters and listeners, and a leader. */
+    void awaitRoles(int voters, int listeners) {
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            for (String name : running.keySet()) {
+                JournalGroup group = group(name);
+                group.catchUp();
+                assertThat(group.roles().voters()).as(name).hasSize(voters);
+                assertThat(group.roles().listeners()).as(name).hasSize(listeners);
+                assertThat(group.isSettled()).isTrue();
+            }
+        });
+    }
+
+    String leader() {
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> group(running.keySet().iterator().next())
+                                .members()
+                                .flatMap(JournalMembers::leader),
+                        leader -> leader.filter(running::containsKey).isPresent())
+                .orElseThrow();
+    }
+
+    /** The first column of a query in a node's database. */
+    List<String> query(String name, String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = node(name).persistence().database().pooled();
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            while (result.next()) {
+                values.add(result.getString(1));
+            }
+        }
+        return values;
+    }
+
+    /** What a verification on a node reports. */
+    List<String> differences(String name, int members) {
+        List<String> found = new ArrayList<>();
+        VerificationResult result =
+                node(name).persistence().history().verify(each -> found.add(each.object() + ": " + each.what()));
+        assertThat(result.members()).as("%s", found).isEqualTo(members);
+        return found;
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(running.keySet()).parallelStream().forEach(this::stop);
+        TestDatabase.delete(root);
+    }
+}
