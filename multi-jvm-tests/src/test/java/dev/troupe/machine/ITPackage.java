@@ -1,6 +1,7 @@
 package dev.troupe.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.OwnCluster;
@@ -10,43 +11,99 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Packages the build under test, and installs the Debian package on a machine as docs/install.md says. */
+/** Packages the build under test, and installs the Debian package on three machines as docs/install.md says. */
 @OwnCluster
 @Tag("long")
 class ITPackage {
     private static final String PACKAGE = "/srv/troupe.deb";
     private static final String IMAGES = "/srv/images.tar";
     private static final String ADMIN = "/etc/troupe/admin.conf";
+    private static final String BY_ADDRESS = "/srv/admin.conf";
+    private static final Duration SOON = Duration.ofMinutes(4);
 
     @Test
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
-    void theInstalledPackageRunsPods(@TempDir Path dist) throws IOException {
+    void threeMachinesWithThePackageRunPodsAndSurviveTheLossOfTheFirst(@TempDir Path dist) throws IOException {
         Path deb = build(dist);
-        try (Machines machines = new Machines(MachineSystem.chosen(), 1)) {
-            Machine machine = machines.machine(1);
-            Files.copy(deb, machine.file(PACKAGE));
-            // The machine may have this host's programs, which need not come from Debian's packages.
-            machine.run("dpkg", "--install", "--force-depends", PACKAGE);
-            assertThat(machine.run("dpkg-deb", "--contents", PACKAGE)).contains("/usr/share/doc/troupe/settings.md");
-            machine.run("troupe", "init", "--apiserver-advertise-address=" + machine.address());
-            machine.run("systemctl", "enable", "--now", "troupe");
-            ITMachines.awaitNodes(machine, ADMIN, "m1");
+        try (Machines machines = new Machines(MachineSystem.chosen(), 3)) {
+            List<Machine> all = List.of(machines.machine(1), machines.machine(2), machines.machine(3));
+            String hosts =
+                    all.stream().map(each -> each.address() + " api.test\n").collect(Collectors.joining());
+            for (Machine machine : all) {
+                Files.copy(deb, machine.file(PACKAGE));
+                Files.writeString(machine.file("/etc/hosts"), "127.0.0.1 localhost\n" + hosts);
+                Files.writeString(machine.file("/etc/host.conf"), "multi on\n");
+                // The machine may have this host's programs, which need not come from Debian's packages.
+                machine.run("dpkg", "--install", "--force-depends", PACKAGE);
+            }
+            Machine first = all.getFirst();
+            startsAlone(first);
 
-            machine.run("troupe", "image", "make", IMAGES, "busybox:1.37");
-            machine.run("troupe", "image", "load", IMAGES);
-            ITMachines.runsPods(machine, ADMIN, "m1");
+            String join = first.run("troupe", "token", "create", "--control-plane", "--print-join-command")
+                    .strip();
+            assertThat(join(all.get(1), join)).contains("adds no safety yet");
+            join(all.get(2), join);
+            Machine second = all.get(1);
+            awaitStatus(second, "survives the loss of 1 control node");
 
-            String node = machine.run("systemctl", "show", "--property=MainPID", "--value", "troupe");
-            assertThat(machine.run("cat", "/proc/" + node.strip() + "/maps"))
-                    .as("the node uses the package's Java runtime, which accepts the package's cache")
-                    .contains("/usr/lib/troupe/runtime/lib/server/libjvm.so", "/usr/lib/troupe/troupe.aot");
+            first.cutPower();
+            awaitStatus(second, "one more failure would stop the cluster");
+            await("a write through the name whose first address is dead")
+                    .atMost(SOON)
+                    .until(() -> second.attempt("troupe", "token", "create").ok());
+
+            first.start();
+            awaitStatus(second, "survives the loss of 1 control node");
         }
+    }
+
+    private static void startsAlone(Machine machine) throws IOException {
+        assertThat(machine.run("dpkg-deb", "--contents", PACKAGE)).contains("/usr/share/doc/troupe/settings.md");
+        machine.run(
+                "troupe",
+                "init",
+                "--apiserver-advertise-address=" + machine.address(),
+                "--control-plane-endpoint=api.test");
+        machine.run("systemctl", "enable", "--now", "troupe");
+        // This host's kubectl does not know the name.
+        Files.writeString(
+                machine.file(BY_ADDRESS), Files.readString(machine.file(ADMIN)).replace("api.test", machine.address()));
+        ITMachines.awaitNodes(machine, BY_ADDRESS, "m1");
+        machine.run("troupe", "image", "make", IMAGES, "busybox:1.37");
+        machine.run("troupe", "image", "load", IMAGES);
+        ITMachines.runsPods(machine, BY_ADDRESS, "m1");
+
+        String node = machine.run("systemctl", "show", "--property=MainPID", "--value", "troupe");
+        assertThat(machine.run("cat", "/proc/" + node.strip() + "/maps"))
+                .as("the node uses the package's Java runtime, which accepts the package's cache")
+                .contains("/usr/lib/troupe/runtime/lib/server/libjvm.so", "/usr/lib/troupe/troupe.aot");
+        assertThat(machine.run("sh", "-c", "cat /proc/" + node.strip() + "/task/*/comm"))
+                .as("a single node runs nothing of Raft")
+                .doesNotContain("troupe-member");
+    }
+
+    private static String join(Machine machine, String command) {
+        String said = machine.run("sh", "-c", command + " --apiserver-advertise-address=" + machine.address());
+        machine.run("systemctl", "enable", "--now", "troupe");
+        return said;
+    }
+
+    private static void awaitStatus(Machine machine, String text) {
+        await(text)
+                .atMost(SOON)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(machine.attempt("troupe", "status").output())
+                                .as(() -> machine.attempt("journalctl", "-b", "-u", "troupe", "-n", "30")
+                                        .output())
+                                .contains(text));
     }
 
     /** With a low priority, because another class runs a cluster meanwhile. */

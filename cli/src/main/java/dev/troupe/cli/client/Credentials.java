@@ -49,6 +49,6 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls)
 
     /** Begins a client for the API, as this user. */
     public RestClient.Builder client() {
-        return RestClient.builder(server, tls);
+        return RestClient.builder(server, tls).anyAddress();
     }
 }

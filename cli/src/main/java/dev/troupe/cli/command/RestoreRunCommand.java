@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.history.Restoration;
+import dev.troupe.persistence.replication.ReplicationSettings;
+import dev.troupe.persistence.replication.SurvivorRecovery;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.server.settings.NodeFile;
 import java.io.BufferedInputStream;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,7 @@ public final class RestoreRunCommand implements Callable<Integer> {
         Config config = NodeFile.settings(configuration);
         PersistenceSettings settings = PersistenceSettings.from(config);
         PointInTime moment = at == null ? null : PointInTime.parse(at, Instant.now());
+        List<String> others = SurvivorRecovery.requireOthersStopped(settings, ReplicationSettings.from(config));
         Restoration.Restored restored;
         if (copy != null && moment != null) {
             restored = Restoration.rewind(settings, moment, copy);
@@ -63,6 +67,10 @@ public final class RestoreRunCommand implements Callable<Integer> {
         if (!restored.erased().isEmpty()) {
             System.out.println("not restored: " + String.join(", ", restored.erased())
                     + ". When a Secret is deleted, its content is removed from history");
+        }
+        if (!others.isEmpty()) {
+            System.out.println("this node is the only control node now. Before " + String.join(" and ", others)
+                    + " start again, run troupe reset there, and join them anew");
         }
         if (copy != null) {
             System.out.println("the journal before this is in " + copy + "; troupe restore --force brings it back");

@@ -12,6 +12,7 @@ import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalCluster.NodeStatus;
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.server.settings.NodeFile;
@@ -189,21 +190,25 @@ public final class StatusCommand implements Callable<Integer> {
     /** A cluster of machines: reported by the control node that answers at its endpoint. */
     private int ofThisMachine(Path admin) throws IOException {
         Credentials credentials = Credentials.read(admin);
-        Readiness readiness = Readiness.of(credentials, credentials.server());
+        URI server;
+        try (RestClient any = credentials.client().build()) {
+            server = any.server();
+        }
+        Readiness readiness = Readiness.of(credentials, server);
         System.out.printf("api       %s%nkubeconfig %s%n", credentials.server(), admin);
         // Without a majority no node has the shared address.
         Path file = machine.layout().nodeConf();
         Config node = Files.exists(file) ? NodeFile.settings(file) : ConfigFactory.empty();
         List<URI> servers = node.hasPath(OWN_ADDRESS)
                 ? List.of(
-                        credentials.server(),
+                        server,
                         URI.create("https://" + node.getString(OWN_ADDRESS) + ':' + node.getInt("troupe.api.port")))
-                : List.of(credentials.server());
+                : List.of(server);
         JournalStatus.of(credentials, servers)
                 .map(JournalStatus::lines)
                 .orElse(List.of())
                 .forEach(System.out::println);
-        NodeConditions nodes = NodeConditions.of(credentials, List.of(credentials.server()));
+        NodeConditions nodes = NodeConditions.of(credentials, List.of(server));
         nodes.byName().forEach((name, state) -> {
             String runtime = nodes.ociRuntimes().get(name);
             System.out.printf("%-9s %s%s%n", name, state, runtime == null ? "" : ", containers by " + runtime);

@@ -97,6 +97,7 @@ final class JoinClient {
     private RestResponse send(JoinRequest request, PinnedCaTrustManager trust)
             throws IOException, InterruptedException {
         RestClient client = RestClient.builder(server.uri(""), Egress.context(trust))
+                .anyAddress()
                 .connectTimeout(CONNECT_TIMEOUT)
                 .responseTimeout(TIMEOUT)
                 .bearerToken(token.text())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The requests to firewalld of the script that sets machines up; nothing else of it runs here. */
 class ProvisionTest {
     private static final Path SCRIPT = Path.of("..", "packaging", "vagrant", "provision.sh");
-    private static final List<String> BETWEEN_NODES = List.of("10250", "25520", "4789", "7946");
+    private static final List<String> BETWEEN_NODES = List.of("10250", "25520", "25521", "4789", "7946");
 
     @TempDir
     Path folder;

@@ -100,7 +100,7 @@ final class EntityLeaseVoter {
     }
 
     synchronized Vote isSilent(Holder holder) {
-        return new Vote(nanoTime.getAsLong() - last(holder).at() >= scale.nanos(ProbingFailureDetector.SILENT_MILLIS));
+        return new Vote(nanoTime.getAsLong() - last(holder).at() >= scale.nanos(MachineProbes.SILENT_MILLIS));
     }
 
     private Renewed last(Holder holder) {

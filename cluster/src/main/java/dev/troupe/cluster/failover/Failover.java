@@ -61,6 +61,11 @@ public final class Failover implements Electorate {
         return probes;
     }
 
+    /** Whether the journal is replicated now. */
+    public boolean isReplicated() {
+        return persistence.group().isPresent();
+    }
+
     /** For a node that starts as a member of a replicated journal: blocks until it is in the gossip cluster. */
     public void join(JournalGroup group) throws InterruptedException {
         lease.ownOnly();

@@ -29,6 +29,9 @@ public final class MachineProbes {
     private static final Duration RESTART = Duration.ofSeconds(60);
 
     private static final Duration DISTRUST = Duration.ofMinutes(10);
+    static final long SILENT_MILLIS = 750;
+    private static final long LOST_MILLIS = 1500;
+    private static final long PAUSED_MILLIS = 5000;
     private static final long PROBE_MILLIS = 700;
     private static final long PAUSE_MILLIS = 250;
 
@@ -57,7 +60,7 @@ public final class MachineProbes {
         private OptionalLong refusedAt = OptionalLong.empty();
     }
 
-    MachineProbes(
+    public MachineProbes(
             TimeoutScale scale, LongSupplier nanoTime, Function<InetSocketAddress, CompletionStage<Reply>> probe) {
         this.scale = scale;
         this.nanoTime = nanoTime;
@@ -97,8 +100,14 @@ public final class MachineProbes {
         }
     }
 
-    TimeoutScale scale() {
-        return scale;
+    /** The silence after which a machine is asked. */
+    public Duration firstProbe() {
+        return scale.millis(SILENT_MILLIS);
+    }
+
+    /** The silence after which a node is given up. */
+    public Duration patience(boolean machineIsGone) {
+        return scale.millis(machineIsGone ? LOST_MILLIS : PAUSED_MILLIS);
     }
 
     long now() {

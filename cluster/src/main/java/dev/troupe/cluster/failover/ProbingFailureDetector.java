@@ -1,7 +1,6 @@
 package dev.troupe.cluster.failover;
 
 import com.typesafe.config.Config;
-import dev.troupe.persistence.replication.TimeoutScale;
 import java.net.InetSocketAddress;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.event.EventStream;
@@ -21,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>An observer that was late itself starts to count again. A node that was wrongly given up gets twice the time.
  */
 public final class ProbingFailureDetector implements FailureDetector, FailureDetectorWithAddress {
-    static final long SILENT_MILLIS = 750;
-    private static final long LOST_MILLIS = 1500;
-    private static final long PAUSED_MILLIS = 5000;
-
     private final MachineProbes probes;
     private @Nullable InetSocketAddress machine;
     private boolean monitoring;
@@ -71,20 +66,21 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
         if (!monitoring || address == null) {
             return true;
         }
-        TimeoutScale scale = probes.scale();
+        long silent = probes.firstProbe().toNanos();
         long now = probes.now();
-        if (now - lookedAt > scale.nanos(SILENT_MILLIS) && !givenUp) {
+        if (now - lookedAt > silent && !givenUp) {
             silentSince = now;
             probes.heard(address);
         }
         lookedAt = now;
         long silence = now - silentSince;
-        if (silence >= scale.nanos(SILENT_MILLIS)) {
+        if (silence >= silent) {
             int patience = probes.wasWronglySuspected(address) ? 2 : 1;
             givenUp |= switch (probes.ask(address)) {
                 case REFUSED -> true;
-                case NONE -> silence >= patience * scale.nanos(LOST_MILLIS);
-                case ACCEPTED, PENDING -> silence >= patience * scale.nanos(PAUSED_MILLIS);
+                case NONE -> silence >= patience * probes.patience(true).toNanos();
+                case ACCEPTED, PENDING ->
+                    silence >= patience * probes.patience(false).toNanos();
             };
         }
         return !givenUp;

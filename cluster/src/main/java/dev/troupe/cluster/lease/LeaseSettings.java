@@ -21,6 +21,13 @@ public record LeaseSettings(
         return duration.plus(margin).multipliedBy(2);
     }
 
+    private static final Duration USUAL_PATIENCE = Duration.ofMillis(3750);
+
+    /** False if an administrator has given workers more time than the default, which probes must not shorten. */
+    public boolean hasUsualPatience() {
+        return workerPatience.compareTo(USUAL_PATIENCE) <= 0;
+    }
+
     /** @param root the whole configuration */
     public static LeaseSettings from(Config root) {
         Config config = root.getConfig("troupe.lease");

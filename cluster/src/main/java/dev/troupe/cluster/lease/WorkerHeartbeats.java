@@ -29,7 +29,8 @@ public final class WorkerHeartbeats {
         this.nanoTime = nanoTime;
     }
 
-    void seen(String node) {
+    /** A heartbeat has arrived. */
+    public void seen(String node) {
         byNode.put(node, new Sighting(nanoTime.getAsLong(), excusedNanos.get(), false));
     }
 

@@ -7,6 +7,7 @@ import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.NodeLeaseVoter;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeLease;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -46,6 +47,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
     private final LeaseSettings settings;
     private final InstantSource clock;
     private final Electorate electorate;
+    private final WorkerReachability workerReachability;
     private final MemberDepartures departures;
     private final Map<String, State> states = new HashMap<>();
     private final Map<String, Fencing> fencings = new HashMap<>();
@@ -61,8 +63,15 @@ final class ClusterNodeMonitor implements NodeMonitor {
             WorkerHeartbeats workers,
             LeaseSettings settings,
             Failover failover,
+            ChangeFeed feed,
             InstantSource clock) {
         this.electorate = failover;
+        this.workerReachability = new WorkerReachability(
+                workers,
+                settings,
+                failover.probes(),
+                failover::isReplicated,
+                node -> WorkerReachability.agent(feed, node));
         this.cluster = cluster;
         this.lease = lease;
         this.workers = workers;
@@ -141,9 +150,8 @@ final class ClusterNodeMonitor implements NodeMonitor {
     public synchronized NodeReachability reachability(String node) {
         noticePause();
         CurrentClusterState state = cluster.state();
-        Optional<NodeReachability> worker = MemberDepartures.isMember(node, state)
-                ? Optional.empty()
-                : workers.presence(node, settings.workerPatience(), settings.restartGrace());
+        Optional<NodeReachability> worker =
+                MemberDepartures.isMember(node, state) ? Optional.empty() : workerReachability.of(node);
         return worker.orElseGet(() -> departures.presence(node, state, clock.instant()));
     }
 
@@ -154,10 +162,9 @@ final class ClusterNodeMonitor implements NodeMonitor {
                     ? Optional.empty()
                     : Optional.of(settings.workerPatience());
         }
-        // When the first of several nodes is lost, the others of the same outage have been silent for almost as long.
         return workers.silence(node)
                 .or(() -> Optional.of(departures.absence(node, clock.instant())))
-                .filter(time -> time.compareTo(settings.workerPatience().dividedBy(2)) > 0);
+                .filter(time -> time.compareTo(workerReachability.suspiciousSilence()) > 0);
     }
 
     @Override

@@ -79,7 +79,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
             Failover failover) {
         return Behaviors.setup(actor -> {
             ClusterNodeMonitor monitor = new ClusterNodeMonitor(
-                    Cluster.get(actor.getSystem()), own, workers, settings, failover, context.clock());
+                    Cluster.get(actor.getSystem()), own, workers, settings, failover, context.feed(), context.clock());
             ActorRef<ReconcileLoop.Message> self = actor.getSelf();
             actor.spawn(MembershipListener.create(monitor, context.feed(), self), "membership");
             return ReconcileLoop.create(

@@ -18,6 +18,7 @@ final class ControlNodeClients {
      */
     static RestClient create(String address, SSLContext tls, Duration connectTimeout) {
         return RestClient.builder(URI.create("https://" + address), tls)
+                .anyAddress()
                 .version(HttpClient.Version.HTTP_2)
                 .connectTimeout(connectTimeout)
                 .build();

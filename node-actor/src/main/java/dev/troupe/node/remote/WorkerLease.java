@@ -12,15 +12,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +37,7 @@ public final class WorkerLease implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerLease.class);
     private static final int OK = 200;
     private static final int MOST_SLOWNESS = 4;
+    private static final long SECOND_NODE_MILLIS = 250;
 
     private final String path;
     private final LocalNodeLease lease;
@@ -95,32 +101,52 @@ public final class WorkerLease implements AutoCloseable {
         }
     }
 
+    /** A control node's answer, or why there is none. */
+    private record Attempt(
+            int place,
+            String address,
+            long askedAt,
+            @Nullable RestResponse response,
+            @Nullable Throwable failure) {}
+
+    /** Asks the next control node when the last one has failed, or has not answered soon. Until then this node looks silent. */
     private void renew() throws InterruptedException {
         List<String> all = servers.all();
+        BlockingQueue<Attempt> ended = new LinkedBlockingQueue<>();
         List<String> failures = new ArrayList<>();
         boolean timedOut = false;
-        for (int attempt = 0; attempt < all.size(); attempt++) {
-            String address = all.get(Math.floorMod(preferred, all.size()));
-            long askedAt = lease.now();
-            try {
-                RestResponse response = ask(address, "POST");
-                if (response.status() == OK) {
-                    granted(askedAt, Json.read(response.bytes()));
-                    return;
-                }
-                failures.add(address + ": " + StatusErrors.of(response).text());
-            } catch (ExecutionException | TimeoutException e) {
-                drop(address);
-                timedOut |= e instanceof TimeoutException || e.getCause() instanceof HttpTimeoutException;
-                failures.add(address + ": " + (e.getCause() == null ? e : e.getCause()));
+        for (int asked = 0; failures.size() < all.size(); ) {
+            if (asked < all.size()) {
+                int place = preferred + asked++;
+                attempt(place, all.get(Math.floorMod(place, all.size()))).thenAccept(ended::add);
             }
-            preferred++;
+            Attempt attempt = asked < all.size() ? ended.poll(SECOND_NODE_MILLIS, TimeUnit.MILLISECONDS) : ended.take();
+            if (attempt == null) {
+                continue;
+            }
+            RestResponse response = attempt.response();
+            if (response != null && response.status() == OK) {
+                preferred = attempt.place();
+                granted(attempt.askedAt(), Json.read(response.bytes()));
+                return;
+            }
+            Throwable why = response == null
+                    ? Failures.cause(Objects.requireNonNull(attempt.failure()))
+                    : StatusErrors.of(response);
+            timedOut |= why instanceof TimeoutException || why instanceof HttpTimeoutException;
+            failures.add(attempt.address() + ": " + Failures.text(why));
         }
         slowness = timedOut ? Math.min(2 * slowness, MOST_SLOWNESS) : 1;
         if (!refused) {
             LOG.info("no control node renews this node's lease: {}", failures);
         }
         refused = true;
+    }
+
+    private CompletableFuture<Attempt> attempt(int place, String address) {
+        long askedAt = lease.now();
+        return ask(address, "POST")
+                .handle((response, failure) -> new Attempt(place, address, askedAt, response, failure));
     }
 
     private void granted(long askedAt, JsonNode answer) {
@@ -137,25 +163,33 @@ public final class WorkerLease implements AutoCloseable {
         slowness = 1;
     }
 
-    private RestResponse ask(String address, String method)
-            throws InterruptedException, ExecutionException, TimeoutException {
+    /** Closes a connection that fails: a hanging one would hang again. */
+    private CompletableFuture<RestResponse> ask(String address, String method) {
         Duration limit = timeout.multipliedBy(slowness);
-        SSLContext current = tls.get();
-        RestClient server = connections.get(address);
-        if (server == null || !server.uses(current)) {
-            drop(address);
-            server = ControlNodeClients.create(address, current, limit);
-            connections.put(address, server);
-        }
-        return server.request(method, path).timeout(limit).sendAsync().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        RestClient server = connection(address, limit);
+        return server.request(method, path)
+                .timeout(limit)
+                .sendAsync()
+                .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((_, failure) -> {
+                    if (failure != null && connections.remove(address, server)) {
+                        server.close();
+                    }
+                });
     }
 
-    /** Closes a connection that failed: a hanging one would hang again. */
-    private void drop(String address) {
-        RestClient server = connections.remove(address);
-        if (server != null) {
-            server.close();
+    private RestClient connection(String address, Duration limit) {
+        SSLContext current = tls.get();
+        RestClient known = connections.get(address);
+        if (known != null && known.uses(current)) {
+            return known;
         }
+        if (known != null) {
+            known.close();
+        }
+        RestClient next = ControlNodeClients.create(address, current, limit);
+        connections.put(address, next);
+        return next;
     }
 
     /** Reports that this node is about to stop, so that it gets a restart grace. The renewals go on. */
@@ -166,8 +200,8 @@ public final class WorkerLease implements AutoCloseable {
     private void reportStop() {
         try {
             List<String> all = servers.all();
-            ask(all.get(Math.floorMod(preferred, all.size())), "DELETE");
-        } catch (ExecutionException | TimeoutException e) {
+            ask(all.get(Math.floorMod(preferred, all.size())), "DELETE").get();
+        } catch (ExecutionException e) {
             LOG.info("cannot report the stop of this node: {}", Failures.text(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -58,18 +58,19 @@ final class CopyClient implements AutoCloseable {
         persist(address -> {
             String group = channels.groupAt(address);
             ask(address, group, CopyService.ADMIT, admit);
-            copy(address, group);
+            copy(address, group, -1);
         });
         return new MemberFiles.MemberIdentity(position().state().group(), admit.id(), 1);
     }
 
     /** Replaces the database of a member whose log is too far behind. */
-    void catchUp(GroupState state) throws IOException, SQLException {
+    void catchUp(GroupState state, long needed) throws IOException, SQLException {
         persist(address -> {
-            byte[] roles = copy(address, state.group());
+            byte[] roles =
+                    copy(address, state.group(), Math.max(needed, position().index()));
             files.log(state).continueAfter(position(), roles);
         });
-        files.behind(false);
+        files.caughtUp();
     }
 
     private LogPosition position() throws SQLException {
@@ -91,9 +92,9 @@ final class CopyClient implements AutoCloseable {
         throw new InterruptedIOException("interrupted while it waited for the journal");
     }
 
-    private byte[] copy(String address, String group) throws IOException, SQLException {
-        CopyService.Schema schema = new CopyService.Schema(Migrations.stored(database.pool()));
-        CopyService.Opened opened = ask(address, group, CopyService.OPEN, schema);
+    private byte[] copy(String address, String group, long least) throws IOException, SQLException {
+        CopyService.Wanted wanted = new CopyService.Wanted(Migrations.stored(database.pool()), least);
+        CopyService.Opened opened = ask(address, group, CopyService.OPEN, wanted);
         CopyService.Opened copy = new CopyService.Opened(opened.copy(), new byte[0]);
         try (StartProgress progress = StartProgress.of("copying the journal from " + address)) {
             assert progress != null;

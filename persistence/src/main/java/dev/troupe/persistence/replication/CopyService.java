@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class CopyService implements AutoCloseable {
     static final Topic<LogCommand.Admit, Topic.Nothing> ADMIT =
             new Topic<>("admit", LogCommand.Admit.class, Topic.Nothing.class);
-    static final Topic<Schema, Opened> OPEN = new Topic<>("copy-open", Schema.class, Opened.class);
+    static final Topic<Wanted, Opened> OPEN = new Topic<>("copy-open", Wanted.class, Opened.class);
     static final Topic<Opened, byte[]> PAGE = new Topic<>("copy-page", Opened.class, byte[].class);
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyService.class);
@@ -34,8 +34,13 @@ final class CopyService implements AutoCloseable {
     private final Map<String, DatabaseCopy> copies = new ConcurrentHashMap<>();
     private final Set<String> used = ConcurrentHashMap.newKeySet();
 
-    /** The version of the receiver's tables. */
-    record Schema(int version) {}
+    /**
+     * What the receiver needs.
+     *
+     * @param schema the version of its tables
+     * @param index the least position in the log
+     */
+    record Wanted(int schema, long index) {}
 
     /** @param roles the last committed ones, as Ratis stores them */
     record Opened(String copy, byte[] roles) {}
@@ -63,16 +68,19 @@ final class CopyService implements AutoCloseable {
         return new Topic.Nothing();
     }
 
-    private Opened open(Schema schema) throws IOException, SQLException {
+    /** Needs no majority, because the receiver may be the member that is missing for one. */
+    private Opened open(Wanted wanted) throws IOException, SQLException {
         int own = Migrations.stored(member.parts().database().pool());
-        if (schema.version() != own) {
-            throw new IllegalStateException(member.id() + " has the schema " + own + ", not " + schema.version()
+        if (wanted.schema() != own) {
+            throw new IllegalStateException(member.id() + " has the schema " + own + ", not " + wanted.schema()
                     + ": install the same version of Troupe on both machines");
         }
         if (copies.size() >= MOST_COPIES) {
             throw new IllegalStateException(member.id() + " is sending " + MOST_COPIES + " copies already");
         }
-        group.await(group.barrier());
+        if (member.applier().position().index() < wanted.index()) {
+            throw new IllegalStateException(member.id() + " is too far behind itself");
+        }
         String id = UUID.randomUUID().toString();
         copies.put(id, new DatabaseCopy(member.parts().database()));
         endWhenIdle(id);

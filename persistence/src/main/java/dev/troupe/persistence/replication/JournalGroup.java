@@ -14,20 +14,19 @@ import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.VerificationError;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The control nodes that replicate the journal, as one of them uses them. */
 public final class JournalGroup implements Replicas {
     static final String NO_MAJORITY = "no majority of the control nodes confirms it";
 
-    private static final Duration LONGEST_REMOVAL = Duration.ofSeconds(10);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final LocalMember member;
@@ -171,15 +170,19 @@ public final class JournalGroup implements Replicas {
         return Optional.of(standings.report());
     }
 
-    /** Hands the lead over, and stops. A removed member stays until it has lost its role, which may need its vote. */
-    void close() throws IOException, SQLException {
+    /**
+     * Hands the lead over, and stops. A removed member stays until it has lost its role, which may need its vote.
+     *
+     * @param late whether to stop waiting for that
+     */
+    void close(BooleanSupplier late) throws IOException, SQLException {
         if (!member.parts().exit().isRestarting()) {
             standings.serving(false);
             upkeep.handOver("it stops").join();
-            long end = System.nanoTime() + LONGEST_REMOVAL.toNanos();
-            while (!member.wanted().contains(self()) && !standings.isDismissed() && System.nanoTime() - end < 0) {
+            while (!member.wanted().contains(self()) && !standings.isDismissed() && !late.getAsBoolean()) {
                 LockSupport.parkNanos(LOOK_NANOS);
                 standings.refresh().join();
+                upkeep.handOver("it is removed").join();
             }
         }
         MemberMetrics.closed(standings);

@@ -179,9 +179,9 @@ final class LocalMember implements LogListener {
     }
 
     @Override
-    public void fellBehind() {
+    public void fellBehind(long first) {
         try {
-            new MemberFiles(settings).behind(true);
+            new MemberFiles(settings).fellBehind(first);
             parts.exit()
                     .restart("the leader has purged entries that it lacks, so it must copy another member's database");
         } catch (IOException e) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /** What a member keeps beside its database and its log. */
@@ -18,6 +19,7 @@ final class MemberFiles {
     private final Path directory;
     private final Path identity;
     private final Path behind;
+    private final Path recovering;
     private final Path others;
 
     /**
@@ -40,6 +42,7 @@ final class MemberFiles {
         this.directory = settings.directory();
         this.identity = directory.resolve("member.json");
         this.behind = directory.resolve("behind");
+        this.recovering = directory.resolve("recovering");
         // Not with the data: a node that has lost them must know that it is no new cluster.
         this.others = settings.certificates().resolve("journal-members");
     }
@@ -60,17 +63,30 @@ final class MemberFiles {
         return new LogFiles(directory, state.group());
     }
 
-    /** Whether the next start must copy another member's database. */
-    boolean isBehind() {
-        return Files.exists(behind);
+    /** If this start must copy another member's database: the least position of that database. */
+    OptionalLong behind() throws IOException {
+        return Files.exists(behind)
+                ? OptionalLong.of(Long.parseLong(Files.readString(behind).strip()))
+                : OptionalLong.empty();
     }
 
-    void behind(boolean now) throws IOException {
-        if (now) {
-            DurableFiles.write(behind, DurableFiles.Access.PRIVATE, "");
-        } else {
-            Files.deleteIfExists(behind);
+    void fellBehind(long needed) throws IOException {
+        DurableFiles.write(behind, DurableFiles.Access.PRIVATE, Long.toString(needed));
+    }
+
+    void caughtUp() throws IOException {
+        Files.deleteIfExists(behind);
+    }
+
+    /** From here on the database may contain entries that were never committed, so it must not follow the log again. */
+    void beginRecovery() throws IOException {
+        if (Files.exists(directory)) {
+            DurableFiles.write(recovering, DurableFiles.Access.PRIVATE, "");
         }
+    }
+
+    boolean isRecovering() {
+        return Files.exists(recovering);
     }
 
     /** The addresses of the other members at the last start or change. */

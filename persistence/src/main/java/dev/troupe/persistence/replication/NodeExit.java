@@ -53,6 +53,11 @@ public final class NodeExit {
         }
     }
 
+    /** The node's start is going to fail, so nothing else must end it before. */
+    void stopsAlready() {
+        stopping.set(true);
+    }
+
     boolean isRestarting() {
         return restarting.get();
     }

@@ -10,9 +10,11 @@ import dev.troupe.persistence.replication.state.LogPosition;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * </table>
  */
 public final class Replication {
+    private static final Duration LONGEST_REMOVAL = Duration.ofSeconds(10);
+
     private final ReplicationSettings settings;
     private final Database database;
     private final MemberFiles files;
@@ -58,18 +62,19 @@ public final class Replication {
     }
 
     private MemberFiles.@Nullable MemberIdentity at(GroupState state) throws IOException, SQLException {
+        if (files.isRecovering()) {
+            throw new IOException("a recovery of this node was interrupted: run troupe recover again");
+        }
         MemberFiles.MemberIdentity last = files.identity(state).orElse(null);
         List<String> others = others(state.wanted().stream().map(GroupMember::address));
         if (last == null) {
             return withoutLog(state, others);
         }
-        if (files.isBehind()) {
+        OptionalLong behind = files.behind();
+        if (behind.isPresent()) {
             try (CopyClient copying = new CopyClient(settings, database, others)) {
-                copying.catchUp(state);
+                copying.catchUp(state, behind.getAsLong());
             }
-        }
-        if (state.member(last.id()).filter(self -> !self.removed()).isEmpty()) {
-            throw new IOException(removed(settings));
         }
         files.write(last.next());
         return last.next();
@@ -78,7 +83,7 @@ public final class Replication {
     /** The only member has all rows in its database, or is founding the group; with others, it must not return under its id. */
     private MemberFiles.@Nullable MemberIdentity withoutLog(GroupState state, List<String> others)
             throws IOException, SQLException {
-        if (state.members().stream().allMatch(member -> member.address().equals(settings.address()))) {
+        if (state.wanted().stream().allMatch(member -> member.address().equals(settings.address()))) {
             writeDirectly();
             return null;
         }
@@ -123,7 +128,17 @@ public final class Replication {
 
     /** Starts the member of a node that {@link #startsAsMember}, after it has loaded its objects. */
     public JournalGroup resume(JournalParts parts) throws IOException, SQLException {
-        JournalGroup resumed = new JournalGroup(settings, Objects.requireNonNull(atStart), parts);
+        MemberFiles.MemberIdentity identity = Objects.requireNonNull(atStart);
+        boolean removed = LogPosition.read(database).orElseThrow().state().wanted().stream()
+                .noneMatch(member -> member.id().equals(identity.id()));
+        if (removed) {
+            parts.exit().stopsAlready();
+        }
+        JournalGroup resumed = new JournalGroup(settings, identity, parts);
+        if (removed) {
+            resumed.close(() -> false);
+            throw new IOException(removed(settings));
+        }
         group = resumed;
         return resumed;
     }
@@ -162,7 +177,8 @@ public final class Replication {
     public void close() throws IOException, SQLException {
         JournalGroup running = group;
         if (running != null) {
-            running.close();
+            long end = System.nanoTime() + LONGEST_REMOVAL.toNanos();
+            running.close(() -> System.nanoTime() - end > 0);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.persistence.replication;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.history.Restoration;
@@ -68,6 +69,29 @@ public final class SurvivorRecovery {
                         + " node, or troupe restore"));
     }
 
+    /**
+     * Refuses to replace the journal of one member while others go on with theirs.
+     *
+     * @return the names of the other members; none if the journal is not replicated
+     */
+    public static List<String> requireOthersStopped(PersistenceSettings persistence, ReplicationSettings settings)
+            throws IOException, SQLException {
+        if (!persistence.isEmbedded() || !Files.exists(settings.directory())) {
+            return List.of();
+        }
+        return Restoration.within(persistence, database -> {
+            if (LogPosition.read(database).isEmpty()) {
+                return List.of();
+            }
+            Survivor self = new SurvivorRecovery(settings, database).inspect();
+            if (!self.answering().isEmpty()) {
+                throw new IOException("other control nodes still run, and would go on with their journal: stop "
+                        + String.join(" and ", self.answering()) + " first");
+            }
+            return self.others();
+        });
+    }
+
     /** Changes nothing. */
     public Survivor inspect() throws IOException {
         long[] last = {position.term(), position.index()};
@@ -114,6 +138,7 @@ public final class SurvivorRecovery {
         DurableFiles.createDirectories(copies);
         Files.setPosixFilePermissions(copies, PosixFilePermissions.fromString("rwx------"));
         Restoration.backUp(database, copies.resolve("journal.backup"));
+        files.beginRecovery();
         long revision = applyLog();
         Instant lastWrite = writtenAt(revision);
         long era = revision / Continuity.ERA;

@@ -180,7 +180,9 @@ class ITMembers {
 
         members.start("c");
         members.awaitExit("c");
+        members.stop("b"); // the copy must not need a majority
         members.start("c");
+        members.start("b");
         members.awaitRoles(3, 0);
 
         assertThat(value("c", secret("late"))).isEqualTo("hunter3");
@@ -214,6 +216,9 @@ class ITMembers {
     void aMemberThatHasLostItsLogJoinsUnderANewId() throws Exception {
         String before = members.group("a").self();
         members.stop("a");
+        assertThatThrownBy(() -> SurvivorRecovery.requireOthersStopped(
+                        PersistenceSettings.from(members.config("a")), members.settings("a")))
+                .hasMessageContaining("stop b and c first");
         FileTrees.delete(members.settings("a").directory());
         members.certify("a", NodeIdentity.Role.CONTROL, Instant.now());
 
@@ -319,6 +324,8 @@ class ITMembers {
         members.stop(survivor);
 
         ReplicationSettings settings = members.settings(survivor);
+        new MemberFiles(settings).beginRecovery();
+        assertThatThrownBy(() -> members.start(survivor)).hasStackTraceContaining("run troupe recover again");
         Path copies = settings.directory().resolveSibling("copies");
         SurvivorRecovery.Recovered recovered =
                 Restoration.within(PersistenceSettings.from(members.config(survivor)), database -> {

@@ -5,9 +5,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class RestClient implements AutoCloseable {
+    private static final int HTTPS_PORT = 443;
+
     private final HttpClient http;
     private final URI server;
     private final @Nullable Duration responseTimeout;
@@ -48,7 +53,7 @@ public final class RestClient implements AutoCloseable {
 
     /** The settings of a client. */
     public static final class Builder {
-        private final URI server;
+        private URI server;
         private final HttpClient.Builder http;
         private final Map<String, String> headers = new HashMap<>();
         private @Nullable Duration responseTimeout;
@@ -56,6 +61,19 @@ public final class RestClient implements AutoCloseable {
         private Builder(URI server, SSLContext tls) {
             this.server = server;
             this.http = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1);
+        }
+
+        /** If the server's name has several addresses, uses one that accepts a connection now. Blocks for up to two seconds. */
+        public Builder anyAddress() {
+            String name = server.getHost();
+            int port = server.getPort() < 0 ? HTTPS_PORT : server.getPort();
+            AnsweringAddress.of(name, port).ifPresent(address -> {
+                SSLParameters parameters = new SSLParameters();
+                parameters.setServerNames(List.of(new SNIHostName(name))); // the certificate is checked against it
+                http.sslParameters(parameters);
+                server = URI.create(server.getScheme() + "://" + address.getHostAddress() + ':' + port);
+            });
+            return this;
         }
 
         public Builder connectTimeout(Duration timeout) {

@@ -23,8 +23,8 @@ public interface LogListener {
     /** Must not block. */
     void leaderChanged();
 
-    /** The leader has purged entries that this member lacks. */
-    void fellBehind();
+    /** The leader has purged entries that this member lacks; {@code first} is the oldest one that it has. */
+    void fellBehind(long first);
 
     /** The log cannot be written, or an entry cannot be applied. */
     void failed(String what, Throwable cause);

@@ -88,7 +88,7 @@ final class LogStateMachine extends BaseStateMachine {
     /** The copy is made at the node's next start, because its memory must be loaded again anyway. */
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto leader, TermIndex first) {
-        listener.fellBehind();
+        listener.fellBehind(first.getIndex());
         return new CompletableFuture<>();
     }
 }

@@ -138,8 +138,10 @@ public final class RaftMember implements AutoCloseable {
         if (!division.getInfo().isAlive()) {
             return Optional.of("the Raft server has stopped, after an error or a pause of a minute");
         }
-        // A server that starts without a role stays inactive when it becomes a listener.
+        // A server that starts without a role stays inactive when it gets one. While voters change, a restart does not
+        // help.
         boolean inactive = division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
+                && roles().formerVoters().isEmpty()
                 && roles().contains(division.getId().toString());
         return inactive ? Optional.of("the Raft server has started before it had a role") : Optional.empty();
     }

@@ -92,14 +92,18 @@ public final class ChaosCluster implements AutoCloseable {
         return cluster.node(name);
     }
 
-    /** Network and disks go first, so that the nodes cannot finish anything while they are killed. */
+    /** Containers go last: while they are killed, the kernel might write what is not synced. */
     void cutPower(List<String> nodes) {
         List<NodeDisk> lost =
                 nodes.stream().filter(disks::containsKey).map(this::disk).toList();
-        nodes.forEach(name -> node(name).partition());
+        nodes.parallelStream().map(this::node).forEach(node -> {
+            node.partition();
+            node.crash();
+            node.killDatabase();
+        });
         lost.forEach(NodeDisk::powerOff);
-        nodes.parallelStream().forEach(name -> node(name).kill());
         lost.forEach(NodeDisk::powerOn);
+        nodes.parallelStream().map(this::node).forEach(LocalNode::kill);
     }
 
     /** Starts all nodes at once; returns when they are Ready. */
