@@ -70,8 +70,8 @@ public final class TrainClientCommand implements Callable<Integer> {
         NodeIdentity.open(folder, pki.authority(), "train", List.of(), NodeIdentity.Role.CONTROL, Instant.now());
         ClusterState.NodeState node = new ClusterState.NodeState("train", "127.0.0.1", 1, false);
         JsonMapper mapper = new JsonMapper();
-        String state =
-                mapper.writeValueAsString(new ClusterState("", "", true, "", "", List.of(node), LocalNetwork.USUAL));
+        String state = mapper.writeValueAsString(
+                new ClusterState("", "", true, "", "", List.of(node), LocalNetwork.USUAL, false));
         mapper.readValue(state, ClusterState.class);
         ConfigValueFactory.fromMap(Map.of("state", List.of(state))).render();
     }

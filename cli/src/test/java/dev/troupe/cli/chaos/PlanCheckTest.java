@@ -120,7 +120,12 @@ class PlanCheckTest {
                         "not Ready: node-3; the plan would begin in a cluster that does not work; "
                                 + DamageLimits.FORCE,
                         "faults[7]: what is app=?",
-                        "faults[0]: this cluster has no database on a host of its own");
+                        "faults[0]: without the database nobody can write; " + DamageLimits.FORCE);
+        List<String> one = NODES.subList(0, 1);
+        ClusterFacts single = new ClusterFacts(
+                one, one, Set.of(), false, false, false, Optional.empty(), Set.of("shop"), Map.of(), List.of());
+        assertThat(PlanCheck.problems(plan, single, false))
+                .containsExactly("faults[0]: this cluster has no database on a host of its own");
         assertThat(PlanCheck.problems(plan, CLUSTER, false))
                 .containsExactly("faults[0]: without the database nobody can write; " + DamageLimits.FORCE);
     }

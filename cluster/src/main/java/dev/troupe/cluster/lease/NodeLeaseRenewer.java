@@ -94,7 +94,7 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
         this.answers = context.messageAdapter(NodeLeaseVoter.Renewed.class, yes -> new Answer(yes.number()));
         ActorRef<Receptionist.Listing> listings = context.messageAdapter(
                 Receptionist.Listing.class,
-                listing -> new Registries(new HashSet<>(listing.getServiceInstances(NodeLeaseVoter.KEY))));
+                listing -> new Registries(new HashSet<>(listing.getAllServiceInstances(NodeLeaseVoter.KEY))));
         context.getSystem().receptionist().tell(Receptionist.subscribe(NodeLeaseVoter.KEY, listings));
         timers.startTimerAtFixedRate(new Tick(), settings.renewInterval());
     }

@@ -145,7 +145,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     /** If others cannot reach a node, it will soon be replaced, even if this node can still reach it. */
     private boolean isHere(String node) {
         Member member = member(node);
-        return member != null && !cluster.state().getUnreachable().contains(member);
+        return member != null && !electorate.isUnreachable(member, cluster.state());
     }
 
     private @Nullable Member member(String node) {

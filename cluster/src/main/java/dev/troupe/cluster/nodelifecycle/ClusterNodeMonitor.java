@@ -152,7 +152,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
         CurrentClusterState state = cluster.state();
         Optional<NodeReachability> worker =
                 MemberDepartures.isMember(node, state) ? Optional.empty() : workerReachability.of(node);
-        return worker.orElseGet(() -> departures.presence(node, state, clock.instant()));
+        return worker.orElseGet(() -> departures.presence(node, state, electorate, clock.instant()));
     }
 
     @Override
@@ -203,8 +203,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
         Member oldest = null;
         int reachable = 0;
         for (Member member : state.getMembers()) {
-            boolean counts =
-                    member.hasRole(CONTROL_ROLE) && !state.getUnreachable().contains(member);
+            boolean counts = member.hasRole(CONTROL_ROLE) && !electorate.isUnreachable(member, state);
             reachable += counts ? 1 : 0;
             if (counts && (oldest == null || member.isOlderThan(oldest))) {
                 oldest = member;

@@ -1,5 +1,6 @@
 package dev.troupe.cluster.nodelifecycle;
 
+import dev.troupe.cluster.lease.Electorate;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,10 +74,10 @@ final class MemberDepartures {
         return Duration.between(departure == null ? begun : departure.at(), now);
     }
 
-    NodeReachability presence(String node, ClusterEvent.CurrentClusterState state, Instant now) {
+    NodeReachability presence(String node, ClusterEvent.CurrentClusterState state, Electorate electorate, Instant now) {
         for (Member member : state.getMembers()) {
             if (member.hasRole(NAME_ROLE + node)) {
-                return state.getUnreachable().contains(member) ? silent(member.address()) : NodeReachability.HERE;
+                return electorate.isUnreachable(member, state) ? silent(member.address()) : NodeReachability.HERE;
             }
         }
         Departure departure = departures.get(node);

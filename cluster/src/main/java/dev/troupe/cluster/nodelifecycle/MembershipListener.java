@@ -68,7 +68,7 @@ final class MembershipListener extends AbstractBehavior<MembershipListener.Comma
                         ClusterEvent.ClusterDomainEvent.class));
         ActorRef<Receptionist.Listing> listings = context.messageAdapter(
                 Receptionist.Listing.class,
-                listing -> new Voters(new HashSet<>(listing.getServiceInstances(NodeLeaseVoter.KEY))));
+                listing -> new Voters(new HashSet<>(listing.getAllServiceInstances(NodeLeaseVoter.KEY))));
         context.getSystem().receptionist().tell(Receptionist.subscribe(NodeLeaseVoter.KEY, listings));
         timers.startTimerWithFixedDelay(new RepeatFences(), FENCE_EVERY);
         timers.startTimerWithFixedDelay(new Listen(), ClusterNodeMonitor.LISTEN_EVERY);
