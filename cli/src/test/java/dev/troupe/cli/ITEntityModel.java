@@ -113,6 +113,7 @@ class ITEntityModel {
                     throw new IllegalStateException("these kinds have no controllers");
                 },
                 persistence.journal(),
+                persistence.feed()::head,
                 NodeLease.FOREVER,
                 InstantSource.system());
     }

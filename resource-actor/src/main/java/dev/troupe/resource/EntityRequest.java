@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One read or write on its way to an entity. It is sent again while there is no answer, because Cluster Sharding drops
  * messages to a shard that moves. The answer to any of the messages counts: while the database is down, the first one
- * comes after the second message.
+ * comes after the second message. After the loss of a node, a write is sent again only if its object is unchanged.
  */
 final class EntityRequest {
     /** When clients should try again. */
@@ -49,6 +51,7 @@ final class EntityRequest {
     private final ActorRef<ShardingEnvelope<ObjectCommand>> region;
     private final ResourceKey key;
     private final @Nullable WriteRequest request;
+    private final RequestStart start;
     private final String id;
     private final Instant began;
     private final Instant deadline;
@@ -58,6 +61,7 @@ final class EntityRequest {
     private final AtomicInteger messages = new AtomicInteger();
     private volatile @Nullable Cancellable next;
     private volatile boolean wasUnsure;
+    private volatile boolean foundUnchanged;
 
     /**
      * @param request null for a read
@@ -68,6 +72,7 @@ final class EntityRequest {
             ActorRef<ShardingEnvelope<ObjectCommand>> region,
             ResourceKey key,
             @Nullable WriteRequest request,
+            RequestStart start,
             ExecutedWrites executed,
             Instant deadline,
             InstantSource clock) {
@@ -75,6 +80,7 @@ final class EntityRequest {
         this.region = region;
         this.key = key;
         this.request = request;
+        this.start = start;
         this.executed = executed;
         this.id = request == null ? "" : UUID.randomUUID().toString();
         this.began = clock.instant();
@@ -102,7 +108,8 @@ final class EntityRequest {
     }
 
     private void send() {
-        if (messages.incrementAndGet() < 0 || result.isDone()) {
+        int number = messages.incrementAndGet();
+        if (number < 0 || result.isDone()) {
             return;
         }
         Duration left = clock.instant().until(deadline);
@@ -110,18 +117,42 @@ final class EntityRequest {
         if (attempt.plus(SHORTEST_WAIT).compareTo(left) < 0) {
             sendAfter(attempt);
         }
-        AskPattern.ask(
-                        region,
-                        this::message,
-                        left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left,
-                        system.scheduler())
-                .whenCompleteAsync(this::answered, system.executionContext());
+        if (request == null) {
+            ask(ObjectCommand.Read::new, this::answered);
+        } else if (number > 1
+                && !(request instanceof WriteRequest.Create)
+                && start.nodeLost().getAsBoolean()) {
+            ask(ObjectCommand.Read::new, (read, failure) -> checked(request, read, failure));
+        } else {
+            write(request);
+        }
     }
 
-    private ShardingEnvelope<ObjectCommand> message(ActorRef<Reply> replyTo) {
-        return new ShardingEnvelope<>(
-                key.path(),
-                request == null ? new ObjectCommand.Read(replyTo) : new ObjectCommand.Write(request, id, replyTo));
+    private void write(WriteRequest write) {
+        ask(replyTo -> new ObjectCommand.Write(write, id, replyTo), this::answered);
+    }
+
+    /** A create needs no such check: the object's uid is the id of its request. */
+    private void checked(WriteRequest write, Reply read, @Nullable Throwable failure) {
+        if (failure != null || read instanceof ObjectCommand.Unsure) {
+            answered(read, failure);
+        } else if (start.isUnchanged(read)) {
+            foundUnchanged = true;
+            write(write);
+        } else if (!foundUnchanged) { // otherwise the change may be this write, whose answer is on its way
+            result.completeExceptionally(ApiException.timeout(
+                    "a control node was lost during the write, which may have been stored", RETRY_SECONDS));
+        }
+    }
+
+    private void ask(Function<ActorRef<Reply>, ObjectCommand> command, BiConsumer<Reply, @Nullable Throwable> then) {
+        Duration left = clock.instant().until(deadline);
+        AskPattern.<ShardingEnvelope<ObjectCommand>, Reply>ask(
+                        region,
+                        replyTo -> new ShardingEnvelope<>(key.path(), command.apply(replyTo)),
+                        left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left,
+                        system.scheduler())
+                .whenCompleteAsync(then, system.executionContext());
     }
 
     private void sendAfter(Duration wait) {

@@ -25,9 +25,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -43,16 +45,25 @@ public final class ObjectSharding implements ObjectClient {
 
     private final ActorSystem<?> system;
     private final ClusterSharding sharding;
+    private final Cluster cluster;
+    private final LongSupplier revision;
     private final ActiveKinds kinds;
     private final EntityHost host;
     private final Map<Region, ActorRef<ShardingEnvelope<ObjectCommand>>> regions = new EnumMap<>(Region.class);
     private final InstantSource clock;
 
     private ObjectSharding(
-            ActorSystem<?> system, ActiveKinds kinds, EntityJournal journal, NodeLease lease, InstantSource clock) {
+            ActorSystem<?> system,
+            ActiveKinds kinds,
+            EntityJournal journal,
+            LongSupplier revision,
+            NodeLease lease,
+            InstantSource clock) {
         this.system = system;
         this.host = new EntityHost(kinds::find, journal, lease, clock);
         this.kinds = kinds;
+        this.cluster = Cluster.get(system);
+        this.revision = revision;
         this.sharding = ClusterSharding.get(system);
         this.clock = clock;
     }
@@ -63,6 +74,7 @@ public final class ObjectSharding implements ObjectClient {
      * @param rules the strategies of the kinds, by resource; absent for passive kinds
      * @param controllers the controllers of active kinds, by resource
      * @param controllerContext the dependencies of controllers, requested when the first one starts
+     * @param revision the highest that this node knows to be stored
      * @param lease entities on this node answer only while it is valid
      */
     public static ObjectSharding start(
@@ -72,10 +84,11 @@ public final class ObjectSharding implements ObjectClient {
             Map<String, Controller> controllers,
             Supplier<Controller.Context> controllerContext,
             EntityJournal journal,
+            LongSupplier revision,
             NodeLease lease,
             InstantSource clock) {
         ActiveKinds active = new ActiveKinds(kinds, rules, controllers, controllerContext);
-        ObjectSharding objects = new ObjectSharding(system, active, journal, lease, clock);
+        ObjectSharding objects = new ObjectSharding(system, active, journal, revision, lease, clock);
         for (Region region : Region.values()) {
             objects.regions.put(region, objects.init(region));
         }
@@ -162,8 +175,10 @@ public final class ObjectSharding implements ObjectClient {
 
     /** @param request null for a read */
     private CompletionStage<Reply> ask(ResourceKey key, Instant deadline, @Nullable WriteRequest request) {
+        RequestStart start = RequestStart.now(cluster, revision.getAsLong());
         try {
-            return new EntityRequest(system, region(key), key, request, host.executed(), deadline, clock).start();
+            return new EntityRequest(system, region(key), key, request, start, host.executed(), deadline, clock)
+                    .start();
         } catch (ApiException noSuchKind) {
             return CompletableFuture.failedFuture(noSuchKind);
         }

@@ -34,6 +34,7 @@ class EntityRequestTest {
 
     private final ExecutedWrites executed = new ExecutedWrites();
     private final TestProbe<ShardingEnvelope<ObjectCommand>> region = KIT.createTestProbe();
+    private volatile boolean nodeLost;
     private volatile Instant now = Instant.EPOCH;
     private final InstantSource clock = () -> now;
 
@@ -47,7 +48,16 @@ class EntityRequestTest {
     }
 
     private CompletionStage<Reply> start(@Nullable WriteRequest request, Duration limit) {
-        return new EntityRequest(KIT.system(), region.ref(), KEY, request, executed, now.plus(limit), clock).start();
+        return new EntityRequest(
+                        KIT.system(),
+                        region.ref(),
+                        KEY,
+                        request,
+                        new RequestStart(10, () -> nodeLost),
+                        executed,
+                        now.plus(limit),
+                        clock)
+                .start();
     }
 
     /** Answers a write after this number of its messages; returns the message. A JSON patch is sent only once. */
@@ -75,6 +85,40 @@ class EntityRequestTest {
     @Test
     void theResponseIsKeptForAFurtherMessage() {
         assertThat(executed.answer(answerWriteAfter(2), null)).isNotNull();
+    }
+
+    /** The first message of a patch gets no answer, and the object then has this revision. */
+    private CompletionStage<Reply> patchAtLostNode(long revision) {
+        nodeLost = true;
+        WriteOptions options = new WriteOptions(
+                new UserInfo("alice", List.of()), false, "test", false, FieldValidation.STRICT, now.plus(TIMEOUT));
+        CompletionStage<Reply> result =
+                start(new WriteRequest.Patch(KEY, "", WriteRequest.PatchType.MERGE, new byte[0], options), TIMEOUT);
+        assertThat(region.receiveMessage().message()).isInstanceOf(ObjectCommand.Write.class);
+        ObjectNode pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
+        pod.putObject("metadata").put("name", KEY.name());
+        WriteResponse stored = new WriteResponse(StoredObject.of(KEY, pod), WriteResponse.Outcome.CREATED, List.of());
+        nextSender().tell(new ObjectCommand.Found(stored.at(revision).object()));
+        return result;
+    }
+
+    @Test
+    void aWriteThatALostNodeMayHaveStoredIsNotExecutedAgain() {
+        assertThat(patchAtLostNode(11))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("may have been stored");
+    }
+
+    @Test
+    void aWriteThatALostNodeHasNotStoredIsSentAgain() {
+        CompletionStage<Reply> result = patchAtLostNode(10);
+        ObjectCommand command;
+        do {
+            command = region.receiveMessage().message();
+        } while (command instanceof ObjectCommand.Read);
+        ((ObjectCommand.Write) command).replyTo().tell(ANSWER);
+        assertThat(result).succeedsWithin(TIMEOUT).isSameAs(ANSWER);
     }
 
     private ActorRef<Reply> nextSender() {

@@ -94,6 +94,7 @@ record ObjectLayer(
                         NodeLeaseSetup.defaultStopAfter(system)),
                 context::join,
                 persistence.journal(),
+                persistence.feed()::head,
                 entityLease,
                 clock);
 
