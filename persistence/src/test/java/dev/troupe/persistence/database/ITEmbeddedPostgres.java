@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.host.process.ProcessExit;
 import dev.troupe.persistence.support.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -194,7 +195,7 @@ class ITEmbeddedPostgres {
         DatabaseAddress before = server.address();
         execute("CREATE TABLE kept (n int)");
         server.stop();
-        assertThat(ProcessHandle.of(server.pid()).filter(ProcessHandle::isAlive))
+        assertThat(ProcessHandle.of(server.pid()).filter(process -> !ProcessExit.hasEnded(process)))
                 .isEmpty();
 
         server = EmbeddedPostgres.start(TestDatabase.settings(directory));

@@ -246,6 +246,35 @@ class ITMembers {
     }
 
     @Test
+    @Order(5)
+    void aJoinThatEndsAtAnyStepIsRepeated() throws Exception {
+        ReplicationSettings joining = members.settings("f");
+        assertThat(members.group("a").decide(new LogCommand.Admit("f-admitted", "f", joining.address())))
+                .isTrue();
+        members.node("a").put(map("joining"), "admitted");
+
+        members.startWithoutServing("f");
+        members.stop("f");
+        FileTrees.delete(joining.directory());
+        members.node("a").put(map("joining"), "copied, but without a log");
+
+        members.startWithoutServing("f");
+        members.awaitRoles(3, 1);
+        String listener = members.group("f").self();
+        EmbeddedPostgres.killRunning(joining.directory().resolveSibling(""));
+        members.awaitExit("f");
+        members.node("a").put(map("joining"), "a listener");
+
+        members.start("f");
+        members.awaitRoles(3, 1);
+        assertThat(members.group("a").roles().listeners()).containsExactly(listener);
+        assertThat(value("f", map("joining"))).isEqualTo("a listener");
+        assertThat(members.differences("f", 4)).isEmpty();
+        remove("f");
+        members.awaitRoles(3, 0);
+    }
+
+    @Test
     @Order(6)
     void onlyControlNodesReachTheLog() throws Exception {
         String address = members.settings("a").address();

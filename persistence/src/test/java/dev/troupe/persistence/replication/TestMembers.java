@@ -108,11 +108,17 @@ final class TestMembers implements AutoCloseable {
 
     /** Starts a node; all but the first join at their first start. */
     TestNode start(String name) throws IOException {
+        TestNode node = startWithoutServing(name);
+        node.persistence().group().ifPresent(JournalGroup::serving);
+        return node;
+    }
+
+    /** Starts a node that gets no vote. */
+    TestNode startWithoutServing(String name) throws IOException {
         if (!Files.exists(certificates(name))) {
             certify(name, NodeIdentity.Role.CONTROL, Instant.now());
         }
         TestNode node = new TestNode(config(name));
-        node.persistence().group().ifPresent(JournalGroup::serving);
         running.put(name, node);
         return node;
     }

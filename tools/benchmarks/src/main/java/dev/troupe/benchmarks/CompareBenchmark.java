@@ -53,6 +53,9 @@ final class CompareBenchmark implements Callable<Integer> {
                             + " resident memory after the loads.")
     private List<Long> processes = List.of();
 
+    @Option(names = "--nodes", defaultValue = "1", description = "The number of control nodes of Troupe's cluster.")
+    private int nodes;
+
     private interface Round {
         void run(ComparedCluster cluster) throws IOException, InterruptedException;
     }
@@ -64,7 +67,7 @@ final class CompareBenchmark implements Callable<Integer> {
         int callers = target.callers(32);
         try (ComparedCluster other = new ComparedCluster(peer, callers)) {
             warmClient(count, callers);
-            try (BenchCluster cluster = target.open();
+            try (BenchCluster cluster = target.open(nodes);
                     ComparedCluster ours = new ComparedCluster(cluster.kubeconfig(), callers)) {
                 String load = "compare n=" + count + " c=" + callers;
                 compare(load + " first", 1, ours, other, each -> each.requests(count));

@@ -33,11 +33,14 @@ final class MemoryBenchmark implements Callable<Integer> {
     @Option(names = "--seconds", defaultValue = "30", description = "The duration of the measurement of the idle node.")
     private int seconds;
 
+    @Option(names = "--nodes", defaultValue = "1", description = "The number of control nodes of Troupe's cluster.")
+    private int nodes;
+
     @Override
     public Integer call() throws Exception {
         int count = target.count(3000);
         int callers = target.callers(32);
-        try (BenchCluster cluster = target.open()) {
+        try (BenchCluster cluster = target.open(nodes)) {
             System.out.println("memory idle " + idle(cluster));
             ApiClient client = cluster.client();
             client.ensure("/api/v1/namespaces", Objects.namespace());
