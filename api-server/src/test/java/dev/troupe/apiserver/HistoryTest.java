@@ -225,7 +225,8 @@ class HistoryTest {
         assertThat(lines)
                 .containsExactly(
                         Json.read("{\"object\":\"pods/default/web\",\"revision\":5,\"what\":\"it is wrong\"}"),
-                        Json.read("{\"verified\":10,\"live\":9,\"rows\":8,\"objects\":7,\"differences\":1}"));
+                        Json.read(
+                                "{\"verified\":10,\"live\":9,\"rows\":8,\"objects\":7,\"members\":0,\"differences\":1}"));
     }
 
     @Test

@@ -106,6 +106,7 @@ class ControllerRolesTest {
             Map.entry("Overlay", List.of()),
             Map.entry("LocalVolumeUpkeep", List.of("system:node")),
             Map.entry("ApiVirtualIp", List.of()),
+            Map.entry("EntityLease", List.of()),
             // These write with the rights of their server.
             Map.entry("ApiServiceChecks", List.of()),
             Map.entry("PortCondition", List.of()));

@@ -24,17 +24,21 @@ public final class LogLevels {
             List.of(Level.OFF, Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG, Level.TRACE);
 
     /** Libraries that say too much at INFO. */
-    private static final Map<String, Level> LIBRARIES = Map.of(
-            "org.apache.pekko", Level.WARN,
-            "org.flywaydb", Level.WARN,
-            "io.netty", Level.WARN,
-            "io.vertx", Level.WARN,
-            "io.grpc", Level.WARN,
-            "slick", Level.WARN,
-            "com.zaxxer.hikari", Level.ERROR,
+    private static final Map<String, Level> LIBRARIES = Map.ofEntries(
+            Map.entry("org.apache.pekko", Level.WARN),
+            Map.entry("org.flywaydb", Level.WARN),
+            Map.entry("io.netty", Level.WARN),
+            Map.entry("io.vertx", Level.WARN),
+            Map.entry("io.grpc", Level.WARN),
+            Map.entry("slick", Level.WARN),
+            Map.entry("com.zaxxer.hikari", Level.ERROR),
+            Map.entry("org.apache.ratis", Level.WARN),
+            // These two warn at each attempt to reach a member. Troupe logs that once, with the cause.
+            Map.entry("org.apache.ratis.grpc", Level.ERROR),
+            Map.entry("org.apache.ratis.server.impl.LeaderElection", Level.ERROR),
             // Pekko logs under this name: whole messages, and each that a full stash drops. EntityFailures counts
             // those.
-            "dev.troupe.resource.ObjectEntity", Level.ERROR);
+            Map.entry("dev.troupe.resource.ObjectEntity", Level.ERROR));
 
     private final LoggerContext loggers;
 

@@ -1,6 +1,8 @@
 package dev.troupe.httpserver;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 
@@ -14,8 +16,15 @@ final class OversizedBody {
 
     private OversizedBody() {}
 
-    /** Call this on the event loop, when the response is complete. */
-    static void finish(HttpServerRequest request, Vertx vertx) {
+    /** Ends the response with this small body. Call this on the event loop. */
+    static Future<Void> refuse(HttpServerRequest request, Body status, Vertx vertx) {
+        Buffer whole = Buffer.buffer();
+        status.forEach(whole::appendBytes);
+        // Not in the response's end handler: it runs before the body is sent, and a reset would drop that.
+        return request.response().end(whole).onSuccess(sent -> finish(request, vertx));
+    }
+
+    private static void finish(HttpServerRequest request, Vertx vertx) {
         if (request.version() == HttpVersion.HTTP_2) {
             request.response().reset();
         } else {

@@ -271,9 +271,8 @@ public final class RequestContext {
                 // HTTP/2 forbids the header.
                 response.putHeader("Connection", "close");
             }
-            response.endHandler(sent -> OversizedBody.finish(request, context.owner()));
-        }
-        if (request.method() == HttpMethod.HEAD) {
+            OversizedBody.refuse(request, answer.content(), context.owner()).onComplete(sent -> turn.over());
+        } else if (request.method() == HttpMethod.HEAD) {
             response.putHeader("Content-Length", Long.toString(answer.content().length()))
                     .end()
                     .onComplete(sent -> turn.over());

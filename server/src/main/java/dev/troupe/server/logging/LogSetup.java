@@ -36,10 +36,6 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         out.setEncoder(encoder);
         out.start();
         new LogLevels(loggers).start(Level.toLevel(System.getProperty(LEVEL), Level.INFO));
-        loggers.getLogger("org.apache.ratis").setLevel(Level.WARN);
-        // These warn at each attempt to reach a member. Troupe logs that once, with the cause.
-        loggers.getLogger("org.apache.ratis.grpc").setLevel(Level.ERROR);
-        loggers.getLogger("org.apache.ratis.server.impl.LeaderElection").setLevel(Level.ERROR);
         loggers.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(out);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
