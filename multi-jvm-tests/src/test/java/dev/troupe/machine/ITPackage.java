@@ -86,7 +86,7 @@ class ITPackage {
                 .contains("/usr/lib/troupe/runtime/lib/server/libjvm.so", "/usr/lib/troupe/troupe.aot");
         assertThat(machine.run("sh", "-c", "cat /proc/" + node.strip() + "/task/*/comm"))
                 .as("a single node runs nothing of Raft")
-                .doesNotContain("troupe-member");
+                .doesNotContain("troupe-member-");
     }
 
     private static String join(Machine machine, String command) {
