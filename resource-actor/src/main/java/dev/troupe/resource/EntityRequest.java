@@ -3,6 +3,7 @@ package dev.troupe.resource;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.resource.ObjectCommand.Reply;
 import java.time.Duration;
@@ -52,6 +53,7 @@ final class EntityRequest {
     private final ResourceKey key;
     private final @Nullable WriteRequest request;
     private final RequestStart start;
+    private final NodeLease lease;
     private final String id;
     private final Instant began;
     private final Instant deadline;
@@ -65,6 +67,7 @@ final class EntityRequest {
 
     /**
      * @param request null for a read
+     * @param lease of this node
      * @param executed the responses that this node's entities keep for further messages
      */
     EntityRequest(
@@ -73,6 +76,7 @@ final class EntityRequest {
             ResourceKey key,
             @Nullable WriteRequest request,
             RequestStart start,
+            NodeLease lease,
             ExecutedWrites executed,
             Instant deadline,
             InstantSource clock) {
@@ -81,6 +85,7 @@ final class EntityRequest {
         this.key = key;
         this.request = request;
         this.start = start;
+        this.lease = lease;
         this.executed = executed;
         this.id = request == null ? "" : UUID.randomUUID().toString();
         this.began = clock.instant();
@@ -110,6 +115,13 @@ final class EntityRequest {
     private void send() {
         int number = messages.incrementAndGet();
         if (number < 0 || result.isDone()) {
+            return;
+        }
+        if (number > 1 && !lease.valid() && !clock.instant().isBefore(began.plus(LEASE_TIMEOUT))) {
+            // Without a majority no other node takes over an entity that is lost.
+            result.completeExceptionally(ApiException.unavailable(
+                    "the object's entity does not answer, and this node cannot reach most control nodes",
+                    RETRY_SECONDS));
             return;
         }
         Duration left = clock.instant().until(deadline);

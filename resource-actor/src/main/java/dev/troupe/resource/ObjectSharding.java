@@ -177,7 +177,8 @@ public final class ObjectSharding implements ObjectClient {
     private CompletionStage<Reply> ask(ResourceKey key, Instant deadline, @Nullable WriteRequest request) {
         RequestStart start = RequestStart.now(cluster, revision.getAsLong());
         try {
-            return new EntityRequest(system, region(key), key, request, start, host.executed(), deadline, clock)
+            return new EntityRequest(
+                            system, region(key), key, request, start, host.lease(), host.executed(), deadline, clock)
                     .start();
         } catch (ApiException noSuchKind) {
             return CompletableFuture.failedFuture(noSuchKind);

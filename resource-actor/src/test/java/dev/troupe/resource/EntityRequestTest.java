@@ -35,6 +35,7 @@ class EntityRequestTest {
     private final ExecutedWrites executed = new ExecutedWrites();
     private final TestProbe<ShardingEnvelope<ObjectCommand>> region = KIT.createTestProbe();
     private volatile boolean nodeLost;
+    private volatile boolean leased = true;
     private volatile Instant now = Instant.EPOCH;
     private final InstantSource clock = () -> now;
 
@@ -54,6 +55,7 @@ class EntityRequestTest {
                         KEY,
                         request,
                         new RequestStart(10, () -> nodeLost),
+                        () -> leased,
                         executed,
                         now.plus(limit),
                         clock)
@@ -143,6 +145,18 @@ class EntityRequestTest {
         now = now.plusSeconds(2);
         second.tell(new ObjectCommand.Unsure());
         assertThat(result).succeedsWithin(TIMEOUT).isInstanceOf(ObjectCommand.Unsure.class);
+    }
+
+    @Test
+    void withoutAMajorityItDoesNotWaitForItsDeadline() {
+        leased = false;
+        CompletionStage<Reply> result = read(TIMEOUT);
+        nextSender();
+        now = now.plusSeconds(2);
+        assertThat(result)
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("cannot reach most control nodes");
     }
 
     @Test
