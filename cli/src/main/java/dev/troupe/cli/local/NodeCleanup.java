@@ -1,5 +1,6 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.api.Failures;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdProcess;
@@ -36,6 +37,10 @@ final class NodeCleanup {
         return directory.data(node.name()).resolve("database");
     }
 
+    private UncheckedIOException failure(String ofNode, IOException cause) {
+        return new UncheckedIOException(ofNode + node.name() + ": " + Failures.text(cause), cause);
+    }
+
     /** Imports the images of an archive into the node's runtime. */
     List<String> loadImages(Path archive) throws IOException {
         if (!cluster.runtime().equals("containerd")) {
@@ -65,7 +70,7 @@ final class NodeCleanup {
             new LogMountPoints(directory.pods(node.name())).release();
             EmbeddedPostgres.stopRunning(database());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot stop the remaining processes of " + node.name(), e);
+            throw failure("cannot stop the remaining processes of ", e);
         }
     }
 
@@ -74,7 +79,7 @@ final class NodeCleanup {
         try {
             EmbeddedPostgres.killRunning(database());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot kill the database of " + node.name(), e);
+            throw failure("cannot kill the database of ", e);
         }
     }
 
@@ -83,7 +88,7 @@ final class NodeCleanup {
         try {
             EmbeddedPostgres.stopRunning(database());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot stop the database of " + node.name(), e);
+            throw failure("cannot stop the database of ", e);
         }
     }
 
@@ -100,7 +105,7 @@ final class NodeCleanup {
                 new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).purge();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove the containers of " + node.name(), e);
+            throw failure("cannot remove the containers of ", e);
         }
         LocalCluster.deleteTree(directory.data(node.name()));
     }

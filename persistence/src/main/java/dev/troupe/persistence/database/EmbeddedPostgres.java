@@ -153,11 +153,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private static void awaitEnd(ProcessHandle server) throws IOException {
-        ElasticDeadline deadline = ElasticDeadline.after(STOP_LIMIT, server);
-        while (!ProcessExit.await(server, Duration.ofSeconds(1))) {
-            if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
-                throw new IOException("the embedded database, pid " + server.pid() + ", does not stop");
-            }
+        if (!ProcessExit.await(server, ElasticDeadline.after(STOP_LIMIT, server))) {
+            throw new IOException("the embedded database, pid " + server.pid() + ", does not stop");
         }
     }
 

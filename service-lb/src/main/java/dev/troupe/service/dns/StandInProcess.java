@@ -2,6 +2,7 @@ package dev.troupe.service.dns;
 
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Programs;
@@ -90,7 +91,7 @@ public final class StandInProcess {
         Optional<ProcessHandle> process = running();
         if (process.isPresent()) {
             process.get().destroyForcibly();
-            if (!ProcessExit.await(process.get(), EXIT)) {
+            if (!ProcessExit.await(process.get(), ElasticDeadline.after(EXIT, process.get()))) {
                 throw new IOException(
                         "the stand-in for DNS (pid " + process.get().pid() + ") does not end");
             }

@@ -31,6 +31,8 @@ public final class LoopImages implements VolumeImages {
     /** The bits of e2fsck's exit code which say that it has corrected errors. All others mean a failure. */
     private static final int CORRECTED = 1 | 2;
 
+    private static final int READ_ATTEMPTS = 5;
+
     /** Whether this machine has loop devices and the programs. */
     public static boolean areSupported() {
         try {
@@ -44,8 +46,16 @@ public final class LoopImages implements VolumeImages {
     /** Removes the block devices of all files below a folder. */
     static void detachBelow(Path folder) throws IOException {
         Path real = Files.exists(folder) ? folder.toRealPath() : folder;
-        for (Path device : devices(file -> file.startsWith(real))) {
-            Subprocess.output("losetup", "--detach", device.toString());
+        detachAll(file -> file.startsWith(real));
+    }
+
+    /** The kernel removes the device of a mount by itself, some time after the unmount. */
+    private static void detachAll(Predicate<Path> isWanted) throws IOException {
+        for (Path device : devices(isWanted)) {
+            Subprocess.Result result = Subprocess.run("losetup", "--detach", device.toString());
+            if (!result.ok() && devices(isWanted).contains(device)) {
+                throw new IOException("cannot detach " + device + ": " + result.said());
+            }
         }
     }
 
@@ -54,14 +64,27 @@ public final class LoopImages implements VolumeImages {
         List<Path> found = new ArrayList<>();
         try (DirectoryStream<Path> loops = Files.newDirectoryStream(Path.of("/sys/block"), "loop*")) {
             for (Path loop : loops) {
-                Path file = loop.resolve("loop/backing_file");
-                if (Files.exists(file)
-                        && isWanted.test(Path.of(Files.readString(file).strip()))) {
+                if (backingFile(loop).filter(isWanted).isPresent()) {
                     found.add(Path.of("/dev").resolve(loop.getFileName()));
                 }
             }
         }
         return found;
+    }
+
+    /** Empty for a free device. Any program of the machine may free its devices while this one reads. */
+    private static Optional<Path> backingFile(Path loop) throws IOException {
+        Path file = loop.resolve("loop/backing_file");
+        for (int attempt = 1; Files.exists(file); attempt++) {
+            try {
+                return Optional.of(Path.of(Files.readString(file).strip()));
+            } catch (IOException e) {
+                if (attempt == READ_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
@@ -168,9 +191,6 @@ public final class LoopImages implements VolumeImages {
 
     @Override
     public void detach(Path image) throws IOException {
-        Optional<Path> device = device(image);
-        if (device.isPresent()) {
-            Subprocess.output("losetup", "--detach", device.get().toString());
-        }
+        detachAll(image.toRealPath()::equals);
     }
 }

@@ -44,6 +44,16 @@ public final class ProcessExit {
         return true;
     }
 
+    /** As {@link #await(ProcessHandle, Duration)}, with more time on a busy machine. */
+    public static boolean await(ProcessHandle process, ElasticDeadline deadline) {
+        while (!await(process, Duration.ofSeconds(1))) {
+            if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /**
      * Reads {@code /proc/PID/stat} (proc_pid_stat(5)). The fields follow the name, which may contain any character. If
      * the first thread has ended but others have not, files and sockets are still open.
