@@ -12,6 +12,9 @@ public final class HttpLoad implements AutoCloseable {
     /** Longer than any test puts a load on a Service. */
     private static final int SECONDS = 600;
 
+    /** wrk counts a response that comes later as an error. Its default, 2 s, measures only how busy the machine is. */
+    private static final String SLOWEST_RESPONSE = "--timeout=10s";
+
     /** Pages of a server that ends at once when it is stopped. */
     private static final String PAGES = """
             apiVersion: apps/v1
@@ -61,10 +64,10 @@ public final class HttpLoad implements AutoCloseable {
     }
 
     private static HttpLoad start(String url, int seconds) throws IOException {
-        return new HttpLoad(
-                new ProcessBuilder("wrk", "-t1", "-c4", "-d" + seconds + "s", "-H", "Connection: close", url)
-                        .redirectErrorStream(true)
-                        .start());
+        return new HttpLoad(new ProcessBuilder(
+                        "wrk", "-t1", "-c4", "-d" + seconds + "s", SLOWEST_RESPONSE, "-H", "Connection: close", url)
+                .redirectErrorStream(true)
+                .start());
     }
 
     private static boolean isAnswered(String url) throws IOException {
