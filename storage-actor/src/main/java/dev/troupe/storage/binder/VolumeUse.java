@@ -6,6 +6,7 @@ import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
@@ -13,12 +14,14 @@ import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.storage.plan.CsiVolumeSource;
 import dev.troupe.storage.plan.MovePolicy;
 import dev.troupe.storage.plan.VolumeHolder;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -46,7 +49,10 @@ final class VolumeUse {
     private final Index<String, String> volumesOfDisks = new Index<>();
 
     private final Index<String, String> nodesOfDisks = new Index<>();
-    private final Set<String> withoutAttaching = new HashSet<>();
+
+    /** The drivers whose CSIDriver says that they need no attachments, and since when. */
+    private final Map<String, Instant> withoutAttaching = new HashMap<>();
+
     private final Map<String, MovePolicy> policiesOfClasses = new HashMap<>();
 
     /** A pod with claims that is on a node, and has not ended. */
@@ -111,7 +117,7 @@ final class VolumeUse {
             default -> {
                 withoutAttaching.remove(name);
                 if (!deleted && !object.view().at("/spec/attachRequired").asBoolean(true)) {
-                    withoutAttaching.add(name);
+                    withoutAttaching.put(name, ObjectMetaView.of(object.view()).creationTimestamp());
                 }
                 queueAll(queue);
             }
@@ -270,7 +276,12 @@ final class VolumeUse {
     }
 
     boolean attaches(DriverVolume volume) {
-        return !withoutAttaching.contains(volume.driver());
+        return !withoutAttaching.containsKey(volume.driver());
+    }
+
+    /** Since when the volume's driver needs no attachments; empty if it needs them. */
+    Optional<Instant> withoutAttachingSince(DriverVolume volume) {
+        return Optional.ofNullable(withoutAttaching.get(volume.driver()));
     }
 
     MovePolicy policy(DriverVolume volume) {

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeAttachmentControllerTest {
     private static final String DRIVER = "disk.example.com";
@@ -144,8 +143,8 @@ class VolumeAttachmentControllerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aMountedDiskStaysWithItsAttacherWhenItsDriverNoLongerRequiresThat(boolean hasAnswered) {
+    @CsvSource({"true, unmount", "false, unmount", "true, time"})
+    void aMountedDiskStaysWithItsAttacherForAWhileWhenItsDriverNoLongerRequiresThat(boolean hasAnswered, String end) {
         ResourceKey first = pod("first", "n1");
         awaitAttachments("n1");
         cluster.edit(attachment("n1"), tree -> {
@@ -160,8 +159,20 @@ class VolumeAttachmentControllerTest {
 
         assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
 
-        cluster.remove(first);
-        setInUse("n1");
+        await().untilAsserted(() -> assertThat(events.messages("VolumeWillBeDetached"))
+                .singleElement()
+                .asString()
+                .contains("volume \"pv\" now has attachRequired: false", "restore its CSIDriver"));
+
+        if (end.equals("time")) {
+            clock.advance(Duration.ofMinutes(5));
+            cluster.edit(
+                    attachment("n1"),
+                    tree -> tree.withObject("/metadata/labels").put("looked", "again"));
+        } else {
+            cluster.remove(first);
+            setInUse("n1");
+        }
         await().until(() -> cluster.committed(Resources.VOLUME_ATTACHMENTS).stream()
                 .allMatch(left -> left.header().terminating()));
     }
