@@ -4,27 +4,19 @@ import dev.troupe.pki.AuthorityTrust;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.IdentityFile;
 import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.ShownIdentity;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.Principal;
-import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
-import org.jspecify.annotations.Nullable;
 
 /** Mutual TLS between members. Whoever connects can change the log, so only certificates of control nodes are accepted. */
 final class MemberTls {
@@ -39,72 +31,13 @@ final class MemberTls {
                 parameters,
                 GrpcTlsConfig.newBuilder()
                         .setName("troupe")
-                        .setKeyManager(new CurrentKey(identity))
+                        .setKeyManager(new ShownIdentity(identity::get))
                         .setTrustManager(new ControlNodesOnly(new AuthorityTrust(authority, InstantSource.system())))
                         .setMutualTls(true)
                         .setSslProvider(SslProvider.JDK)
                         .setProtocols("TLSv1.3")
                         .build());
         return parameters;
-    }
-
-    /** The certificate that is in the files when a handshake begins. Its serial number is the alias. */
-    private static final class CurrentKey extends X509ExtendedKeyManager {
-        private final IdentityFile file;
-        private final Map<String, Identity> byAlias = new ConcurrentHashMap<>();
-
-        CurrentKey(IdentityFile file) {
-            this.file = file;
-        }
-
-        private @Nullable String alias(String... keyTypes) {
-            Identity identity = file.get();
-            String alias = identity.certificate().getSerialNumber().toString();
-            byAlias.put(alias, identity);
-            return List.of(keyTypes).contains(identity.key().getAlgorithm()) ? alias : null;
-        }
-
-        @Override
-        public @Nullable String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
-            return alias(types);
-        }
-
-        @Override
-        public @Nullable String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
-            return alias(type);
-        }
-
-        @Override
-        public @Nullable String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
-            return alias(types);
-        }
-
-        @Override
-        public @Nullable String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
-            return alias(type);
-        }
-
-        @Override
-        public String[] getClientAliases(String type, Principal[] issuers) {
-            return Stream.ofNullable(alias(type)).toArray(String[]::new);
-        }
-
-        @Override
-        public String[] getServerAliases(String type, Principal[] issuers) {
-            return getClientAliases(type, issuers);
-        }
-
-        @Override
-        public X509Certificate[] getCertificateChain(String alias) {
-            return new X509Certificate[] {
-                Objects.requireNonNull(byAlias.get(alias)).certificate()
-            };
-        }
-
-        @Override
-        public PrivateKey getPrivateKey(String alias) {
-            return Objects.requireNonNull(byAlias.get(alias)).key();
-        }
     }
 
     /** The CA also signs certificates of workers and users. */
