@@ -1,6 +1,8 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.api.Failures;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -37,6 +39,8 @@ import picocli.CommandLine.Command;
             AuthorizationBenchmark.class
         })
 public final class Main implements Runnable {
+    private static final int CLEANUP_MINUTES = 2;
+
     private Main() {}
 
     /** Runs one benchmark. */
@@ -46,7 +50,31 @@ public final class Main implements Runnable {
                     command.getErr().println("bench: " + Failures.text(failure));
                     return 1;
                 });
-        System.exit(commandLine.execute(arguments));
+        Thread benchmark = Thread.currentThread();
+        CountDownLatch ended = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupt(benchmark, ended), "bench-stop"));
+        int code;
+        try {
+            code = commandLine.execute(arguments);
+        } finally {
+            ended.countDown();
+        }
+        System.exit(code);
+    }
+
+    /** After a signal, the benchmark gets the time to remove its cluster. */
+    private static void interrupt(Thread benchmark, CountDownLatch ended) {
+        if (ended.getCount() > 0) {
+            System.err.println("bench: interrupted; removing the cluster");
+            benchmark.interrupt();
+            try {
+                if (!ended.await(CLEANUP_MINUTES, TimeUnit.MINUTES)) {
+                    System.err.println("bench: a cluster may be left; remove it with troupe down --purge --dir DIR");
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override
