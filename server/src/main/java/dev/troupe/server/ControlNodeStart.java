@@ -117,7 +117,7 @@ final class ControlNodeStart {
         LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
         ApiServer api = serveApi(system, layer, ports(layer, member, local));
         ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.leave());
-        keepRunning(system, layer, api);
+        keepRunning(system, layer, member, api);
         member.singletons()
                 .founded()
                 .thenCompose(_ -> member.failover().settled())
@@ -241,9 +241,15 @@ final class ControlNodeStart {
     }
 
     /** Renews the certificates, and competes for the shared address. */
-    private void keepRunning(ActorSystem<?> system, ObjectLayer layer, ApiServer api) {
+    private void keepRunning(ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api) {
         certificates.keep(system, layer.feed());
-        ApiVirtualIp.start(system, sharedAddress, node.address(), layer.lease(), () -> api.drain(sharedAddress));
+        ApiVirtualIp.start(
+                system,
+                sharedAddress,
+                node.address(),
+                layer.lease(),
+                member.failover(),
+                () -> api.drain(sharedAddress));
     }
 
     private void reportReady(ChangeFeed feed, NodeAgentHandle agent) {

@@ -1,10 +1,9 @@
 package dev.troupe.cluster.lease;
 
-import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
-import org.apache.pekko.cluster.Member;
+import dev.troupe.cluster.membership.Reachability;
 
 /** Which control nodes vote on the leases of nodes: all that gossip, or the voters of a replicated journal. */
-public interface Electorate {
+public interface Electorate extends Reachability {
     /** Whether this control node votes. */
     boolean votes();
 
@@ -14,7 +13,4 @@ public interface Electorate {
      * @param controlNodes how many are members of the gossip cluster
      */
     int size(int controlNodes);
-
-    /** Whether the member counts as unreachable, given what gossip says about it. */
-    boolean isUnreachable(Member member, CurrentClusterState state);
 }

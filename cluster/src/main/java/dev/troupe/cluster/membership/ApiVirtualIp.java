@@ -67,6 +67,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     private final long begun = System.nanoTime();
     private final String address;
     private final NodeLease lease;
+    private final Reachability reachability;
     private final Announcer announcer;
     private final Supplier<CompletionStage<Void>> drain;
     private final Cluster cluster;
@@ -108,15 +109,21 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
      *
      * @param address an IPv4 address on the nodes' own network; empty for none
      * @param own this node's own address there
+     * @param reachability says which members cannot take the address
      * @param drain closes the connections to the address after the responses to their requests in progress
      */
     public static void start(
-            ActorSystem<?> system, String address, String own, NodeLease lease, Supplier<CompletionStage<Void>> drain) {
+            ActorSystem<?> system,
+            String address,
+            String own,
+            NodeLease lease,
+            Reachability reachability,
+            Supplier<CompletionStage<Void>> drain) {
         if (address.isEmpty()) {
             return;
         }
         ActorRef<Command> actor = system.systemActorOf(
-                Behaviors.supervise(create(address, lease, new LinkAnnouncer(own), drain))
+                Behaviors.supervise(create(address, lease, reachability, new LinkAnnouncer(own), drain))
                         .onFailure(BackOff.HOST.restart()),
                 "shared-address",
                 Props.empty());
@@ -125,9 +132,13 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     }
 
     static Behavior<Command> create(
-            String address, NodeLease lease, Announcer announcer, Supplier<CompletionStage<Void>> drain) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new ApiVirtualIp(context, timers, address, lease, announcer, drain)));
+            String address,
+            NodeLease lease,
+            Reachability reachability,
+            Announcer announcer,
+            Supplier<CompletionStage<Void>> drain) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new ApiVirtualIp(context, timers, address, lease, reachability, announcer, drain)));
     }
 
     /** Withdraws the node's offer; completed when another node has the address, or after the longest time for that. */
@@ -149,6 +160,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
             TimerScheduler<Command> timers,
             String address,
             NodeLease lease,
+            Reachability reachability,
             Announcer announcer,
             Supplier<CompletionStage<Void>> drain) {
         super(context);
@@ -156,6 +168,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         this.timers = timers;
         this.address = address;
         this.lease = lease;
+        this.reachability = reachability;
         this.announcer = announcer;
         this.cluster = Cluster.get(context.getSystem());
         offer(true);
@@ -302,7 +315,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         Member oldest = null;
         for (Member member : state.getMembers()) {
             boolean offered = offers.stream().anyMatch(offer -> isAt(offer, member));
-            boolean counts = !state.getUnreachable().contains(member)
+            boolean counts = !reachability.isUnreachable(member, state)
                     && (offered || (defers && member.hasRole(ClusterFormation.CONTROL_ROLE)));
             if (counts && (oldest == null || member.isOlderThan(oldest))) {
                 oldest = member;

@@ -62,7 +62,7 @@ class ApiVirtualIpTest {
     void join() {
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
-        holder = kit.spawn(ApiVirtualIp.create(ADDRESS, leased::get, link, () -> drained));
+        holder = kit.spawn(ApiVirtualIp.create(ADDRESS, leased::get, (_, _) -> false, link, () -> drained));
         await().untilTrue(link.held);
     }
 
