@@ -3,6 +3,7 @@ package dev.troupe.consistency.fault;
 import dev.troupe.cli.local.LocalDisk;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.storage.adapter.LoopImages;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -82,19 +83,37 @@ final class NodeDisk {
 
     /** Mounts it again, as soon as the processes of a killed database have ended. */
     void powerOn() {
+        retry(() -> Subprocess.output("umount", folder.toString()));
+        // Mount namespaces that were made meanwhile have copies of the mount. While one is left, a new mount would get
+        // the
+        // file system that is shut down. The kernel removes them with their mount point.
+        retry(() -> {
+            Files.deleteIfExists(folder);
+            Files.createDirectory(folder);
+            if (new LoopImages().device(image).isPresent()) {
+                throw new IOException(image + " is still in use");
+            }
+        });
+        mount();
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private static void retry(Step step) {
         ElasticDeadline deadline = ElasticDeadline.after(LONGEST_RELEASE);
         while (true) {
             try {
-                run("umount", folder.toString());
-                break;
-            } catch (UncheckedIOException busy) {
+                step.run();
+                return;
+            } catch (IOException busy) {
                 if (deadline.hasPassed()) {
-                    throw busy;
+                    throw new UncheckedIOException(busy);
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
-        mount();
     }
 
     /** Lets every write wait, or go on. */
