@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.TokenAdministration;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
@@ -258,7 +259,7 @@ class ITJoin {
     @Test
     void expiredAndUnknownTokensAreRefused() throws Exception {
         BootstrapToken expired = BootstrapToken.random();
-        TokenAdministration.of(first.etc("k01").resolve("admin.conf"))
+        TokenAdministration.of(Credentials.read(first.etc("k01").resolve("admin.conf")))
                 .create(new BootstrapTokenSecret(
                         expired,
                         "",

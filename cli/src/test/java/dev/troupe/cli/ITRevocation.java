@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.Administrator;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class ITRevocation {
     }
 
     private static String whoIs(Path kubeconfig) throws Exception {
-        return Administrator.of(kubeconfig)
+        return new Administrator(Credentials.read(kubeconfig))
                 .post(
                         "/apis/authentication.k8s.io/v1/selfsubjectreviews",
                         Json.read("{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"SelfSubjectReview\"}"))

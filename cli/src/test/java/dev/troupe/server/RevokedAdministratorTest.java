@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.RevocationList;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.user.CertificateRevocations;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.Pki;
@@ -41,11 +42,15 @@ class RevokedAdministratorTest {
     void onlyCopiesOfTheAdministratorsFileBecomeInvalid() throws Exception {
         try (ControlNodesUnderTest control = start()) {
             Path copy = Files.copy(kubeconfig, directory.resolve("copy"));
-            CertificateRevocations.of(kubeconfig).revoke(Pki.ADMIN_USER);
+            CertificateRevocations.of(Credentials.read(kubeconfig)).revoke(Pki.ADMIN_USER);
             RevocationList revoked = RevocationList.of(control.cluster.find(RevocationList.KEY));
             control.certificates("c1").replaceRevoked(revoked);
-            assertThat(CertificateRevocations.of(kubeconfig).list().all()).hasSize(1);
-            assertThatThrownBy(() -> CertificateRevocations.of(copy).list())
+            assertThat(CertificateRevocations.of(Credentials.read(kubeconfig))
+                            .list()
+                            .all())
+                    .hasSize(1);
+            assertThatThrownBy(() ->
+                            CertificateRevocations.of(Credentials.read(copy)).list())
                     .isInstanceOf(ApiException.class)
                     .hasMessage("Unauthorized");
             String renewed = Files.readString(kubeconfig);
@@ -57,7 +62,7 @@ class RevokedAdministratorTest {
     @Test
     void severalRevocationsAddUp() throws Exception {
         try (ControlNodesUnderTest control = start()) {
-            CertificateRevocations revocations = CertificateRevocations.of(kubeconfig);
+            CertificateRevocations revocations = CertificateRevocations.of(Credentials.read(kubeconfig));
             revocations.revoke("alice");
             revocations.revoke(control.pki()
                     .authority()
@@ -73,7 +78,8 @@ class RevokedAdministratorTest {
             ObjectNode node = Json.object().put("apiVersion", "v1").put("kind", "Node");
             node.putObject("metadata").put("name", "c1").putObject("labels").put(NodeKeys.CONTROL_LABEL, "");
             control.cluster.create(node);
-            assertThatThrownBy(() -> CertificateRevocations.of(kubeconfig).revoke("system:node:c1"))
+            assertThatThrownBy(() -> CertificateRevocations.of(Credentials.read(kubeconfig))
+                            .revoke("system:node:c1"))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("private key of the cluster's CA");
         }

@@ -25,7 +25,7 @@ import javax.net.ssl.TrustManager;
  * A certificate and its private key.
  *
  * @param certificate the X.509 certificate
- * @param key an EC key on the curve P-256
+ * @param key an EC key on the curve P-256; only a {@link UserKey} may be another one
  */
 public record Identity(X509Certificate certificate, PrivateKey key) {
     private static final char[] NO_PASSWORD = new char[0];

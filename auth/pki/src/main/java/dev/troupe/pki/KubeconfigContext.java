@@ -8,7 +8,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A cluster and a user, read from a kubeconfig file. Certificates and keys may be in the file, or in others that it
@@ -19,12 +23,21 @@ public final class KubeconfigContext {
     private static final String KEY = "client-key";
     private static final String DATA = "-data";
 
-    private final Path file;
-    private final JsonNode cluster;
-    private final JsonNode user;
+    private final Entry cluster;
+    private final Entry user;
 
-    private KubeconfigContext(Path file, JsonNode cluster, JsonNode user) {
-        this.file = file;
+    /** @param file the one that contains it; relative paths begin beside it */
+    private record Entry(Path file, JsonNode fields) {
+        String text(String field) {
+            return Json.text(fields, field);
+        }
+
+        Path sibling(String name) {
+            return file.toAbsolutePath().resolveSibling(name);
+        }
+    }
+
+    private KubeconfigContext(Entry cluster, Entry user) {
         this.cluster = cluster;
         this.user = user;
     }
@@ -36,18 +49,44 @@ public final class KubeconfigContext {
 
     /** As {@link #first(Path)}, for a file that has been read already. It may be a pipe. */
     public static KubeconfigContext first(Path file, byte[] content) {
-        JsonNode config = parse(file, content);
-        return new KubeconfigContext(file, config.at("/clusters/0/cluster"), config.at("/users/0/user"));
+        return first(new Entry(file, parse(file, content)));
+    }
+
+    private static KubeconfigContext first(Entry config) {
+        return new KubeconfigContext(
+                new Entry(config.file(), config.fields().at("/clusters/0/cluster")),
+                new Entry(config.file(), config.fields().at("/users/0/user")));
     }
 
     /** Those of {@code current-context}, as kubectl takes them. */
     public static KubeconfigContext current(Path file) throws IOException {
-        JsonNode config = parse(file, TextFile.bytes(file));
-        JsonNode context = named(config, "context", Json.text(config, "current-context"));
+        return merged(List.of(file), "");
+    }
+
+    /**
+     * Those of a context in several files. As for kubectl, the first file that has a name or a {@code current-context} counts.
+     * A single file with one cluster needs no context.
+     *
+     * @param name of the context; empty for the current one
+     */
+    public static KubeconfigContext merged(List<Path> files, String name) throws IOException {
+        List<Entry> configs = new ArrayList<>();
+        String chosen = name;
+        for (Path file : files) {
+            Entry config = new Entry(file, parse(file, TextFile.bytes(file)));
+            configs.add(config);
+            chosen = chosen.isEmpty() ? config.text("current-context") : chosen;
+        }
+        if (chosen.isEmpty()) {
+            Entry only = configs.getFirst();
+            if (configs.size() > 1 || only.fields().path("clusters").size() > 1) {
+                throw new IllegalArgumentException("there is no current-context");
+            }
+            return first(only);
+        }
+        Entry context = named(configs, "context", chosen);
         return new KubeconfigContext(
-                file,
-                named(config, "cluster", Json.text(context, "cluster")),
-                named(config, "user", Json.text(context, "user")));
+                named(configs, "cluster", context.text("cluster")), named(configs, "user", context.text("user")));
     }
 
     private static JsonNode parse(Path file, byte[] content) {
@@ -55,18 +94,25 @@ public final class KubeconfigContext {
     }
 
     /** The entry of that name in the list of clusters, contexts or users. */
-    private static JsonNode named(JsonNode config, String kind, String name) {
-        for (JsonNode entry : config.path(kind + "s")) {
-            if (Json.text(entry, "name").equals(name)) {
-                return entry.path(kind);
+    private static Entry named(List<Entry> configs, String kind, String name) {
+        for (Entry config : configs) {
+            for (JsonNode entry : config.fields().path(kind + "s")) {
+                if (Json.text(entry, "name").equals(name)) {
+                    return new Entry(config.file(), entry.path(kind));
+                }
             }
         }
         throw new IllegalArgumentException("there is no " + kind + " \"" + name + '"');
     }
 
+    /** The file that names the cluster. */
+    public Path file() {
+        return cluster.file();
+    }
+
     /** The URL of the API. */
     public URI server() {
-        String server = Json.text(cluster, "server");
+        String server = cluster.text("server");
         if (server.isEmpty()) {
             throw new IllegalArgumentException("there is no server");
         }
@@ -80,8 +126,8 @@ public final class KubeconfigContext {
 
     /** Whether the user has a certificate. */
     public boolean hasCertificate() {
-        return !Json.text(user, CERTIFICATE + DATA).isEmpty()
-                || !Json.text(user, CERTIFICATE).isEmpty();
+        return !user.text(CERTIFICATE + DATA).isEmpty()
+                || !user.text(CERTIFICATE).isEmpty();
     }
 
     /** The user's certificate. */
@@ -96,22 +142,35 @@ public final class KubeconfigContext {
 
     /** The user's bearer token; empty for none. */
     public String token() throws IOException {
-        return user.has("tokenFile") ? sibling(Json.text(user, "tokenFile")).strip() : Json.text(user, "token");
+        return user.fields().has("tokenFile")
+                ? TextFile.read(user.sibling(user.text("tokenFile"))).strip()
+                : user.text("token");
     }
 
-    private String pem(JsonNode entry, String field) throws IOException {
-        String data = Json.text(entry, field + DATA);
+    /** The program that gives the user's credentials, if the user has one. */
+    public Optional<CredentialPlugin> plugin() {
+        return Optional.of(user.fields().path("exec"))
+                .filter(JsonNode::isObject)
+                .map(exec -> new CredentialPlugin(exec, user.file(), this));
+    }
+
+    /** The fields that would change how kubectl connects, and that this class does not read. */
+    public List<String> unsupportedFields() {
+        return Stream.concat(
+                        Stream.of("proxy-url", "tls-server-name").filter(cluster.fields()::hasNonNull),
+                        Stream.of("auth-provider", "username", "as").filter(user.fields()::hasNonNull))
+                .toList();
+    }
+
+    private static String pem(Entry entry, String field) throws IOException {
+        String data = entry.text(field + DATA);
         if (!data.isEmpty()) {
             return new String(Base64.getDecoder().decode(data), StandardCharsets.US_ASCII);
         }
-        String name = Json.text(entry, field);
+        String name = entry.text(field);
         if (name.isEmpty()) {
             throw new IllegalArgumentException("there is no " + field + DATA);
         }
-        return sibling(name);
-    }
-
-    private String sibling(String name) throws IOException {
-        return TextFile.read(file.toAbsolutePath().resolveSibling(name));
+        return TextFile.read(entry.sibling(name));
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.history.HistoryClient;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.host.file.DurableFiles;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "backup", description = "Writes a copy of the cluster's whole journal to a file.")
 public final class BackupCommand implements Callable<Integer> {
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(
             paramLabel = "FILE",
@@ -28,15 +29,15 @@ public final class BackupCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path target = file.toAbsolutePath();
         Path keys = SecretKeysFile.of(target);
-        write(where.directory().kubeconfig(), target, keys);
+        write(cluster.credentials(), target, keys);
         System.err.println(keys + " decrypts the Secrets in the backup. Keep it in another place than the backup.");
         System.out.println(target + ": " + Files.size(target) + " bytes");
         return 0;
     }
 
     /** Writes a backup and the keys of its Secrets. */
-    static void write(Path kubeconfig, Path target, Path keys) throws IOException {
-        try (HistoryClient client = new HistoryClient(kubeconfig)) {
+    static void write(Credentials credentials, Path target, Path keys) throws IOException {
+        try (HistoryClient client = new HistoryClient(credentials)) {
             write(client, "secret-keys", keys);
             write(client, "backup", target);
         }

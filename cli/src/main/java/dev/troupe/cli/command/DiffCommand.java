@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", RestoreCommand.TIME_HELP})
 public final class DiffCommand implements Callable<Integer> {
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(paramLabel = "TIME", index = "0", description = "The first point in time.")
     private String from = "";
@@ -64,7 +64,7 @@ public final class DiffCommand implements Callable<Integer> {
         ReplayCommand.put(query, "kind", kinds.isEmpty() ? null : String.join(",", kinds));
         AtomicReference<@Nullable JsonNode> head = new AtomicReference<>();
         DifferenceText text = new DifferenceText();
-        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             client.lines("diff", query, line -> {
                 if (head.compareAndSet(null, line)) {
                     return;

@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", RestoreCommand.TIME_HELP})
 public final class ForkCommand implements Callable<Integer> {
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(paramLabel = "NEW-DIR", description = "The directory for the new cluster's state.")
     private Path folder = Path.of("fork");
@@ -36,10 +37,11 @@ public final class ForkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
-        ClusterState original = new LocalCluster(where.directory(), System.err::println)
-                .state()
+        ClusterDirectory source = cluster.local(new LayoutOptions().layout())
                 .orElseThrow(() -> new IllegalStateException(
-                        "no cluster in " + where.directory().root() + "; run troupe up first"));
+                        "fork copies only local clusters, and none is selected; run troupe up first, or use --dir"));
+        ClusterState original =
+                new LocalCluster(source, System.err::println).state().orElseThrow();
         ClusterDirectory directory = ClusterDirectory.of(folder);
         if (Files.exists(directory.root())) {
             throw new IllegalArgumentException(directory.root() + " exists; name a new directory");
@@ -51,7 +53,7 @@ public final class ForkCommand implements Callable<Integer> {
         Path backup = Files.createTempFile("troupe-fork", ".backup");
         Path keys = SecretKeysFile.of(backup);
         try {
-            BackupCommand.write(where.directory().kubeconfig(), backup, keys);
+            BackupCommand.write(Credentials.read(source.kubeconfig()), backup, keys);
             System.out.print(new LocalRestoration(directory)
                     .restore(new LocalRestoration.Source(backup, keys, false, moment), spec));
         } catch (IOException | RuntimeException e) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {HistoryStatusCommand.class, HistoryCompactCommand.class, RotateSecretKeyCommand.class})
 public final class HistoryCommand implements Callable<Integer> {
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(
             paramLabel = "KIND/NAME",
@@ -66,7 +66,7 @@ public final class HistoryCommand implements Callable<Integer> {
         ReplayCommand.put(query, "kind", kinds.isEmpty() ? null : String.join(",", kinds));
         ReplayCommand.put(query, "from", from);
         ReplayCommand.put(query, "to", to);
-        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             if (ReplayCommand.tell(client, query, format)) {
                 return 0;
             }

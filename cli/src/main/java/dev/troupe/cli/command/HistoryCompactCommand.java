@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         description = "Deletes the history before a point in time; the state at that time can still be shown.")
 public final class HistoryCompactCommand implements Callable<Integer> {
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(
             names = "--before",
@@ -25,7 +25,7 @@ public final class HistoryCompactCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             String moment = before.isEmpty() ? retention(client) : before;
             JsonNode result = client.document("POST", "compaction", Map.of("before", moment));
             System.out.println(result.path("deleted").asLong() + " rows were deleted; history begins at revision "

@@ -16,14 +16,14 @@ public final class HistoryStatusCommand implements Callable<Integer> {
     private static final double BYTES_PER_MIB = 1024.0 * 1024.0;
 
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json for scripts.")
     private String format = "";
 
     @Override
     public Integer call() throws IOException {
-        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             JsonNode status = client.document("GET", "compaction", Map.of());
             System.out.println(format.equals("json") ? status.toString() : text(status));
         }

@@ -1,9 +1,9 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.Failures;
-import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.client.NodeImages;
 import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.host.terminal.TerminalStream;
 import dev.troupe.node.adapter.ContainerdImages;
@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,12 +45,12 @@ public final class ImageCommand implements Callable<Integer> {
             })
     public static final class Load implements Callable<Integer> {
         @Mixin
-        private DirectoryOption where = new DirectoryOption();
+        private ClusterOptions selected = new ClusterOptions();
 
         @Mixin
         private LayoutOptions machine = new LayoutOptions();
 
-        @Option(names = "--all", description = "On a machine: on every node of its cluster. Needs the file admin.conf.")
+        @Option(names = "--all", description = "On every node of a cluster of machines, through its API.")
         private boolean all;
 
         @Parameters(paramLabel = "FILE", arity = "1..*")
@@ -62,15 +63,20 @@ public final class ImageCommand implements Callable<Integer> {
                     throw new IllegalArgumentException("cannot read " + file);
                 }
             }
-            LocalCluster cluster = new LocalCluster(where.directory(), TerminalStream.messages(System.err));
             NodeDirectories layout = machine.layout();
-            if (cluster.state().isPresent() || !Files.exists(layout.nodeConf())) {
-                for (Path file : files) {
-                    cluster.loadImages(file).forEach(TerminalStream.messages(System.out));
-                }
-                return 0;
+            Optional<ClusterDirectory> local = selected.local(layout);
+            if (local.isEmpty() && (all || selected.namesKubeconfig())) {
+                return toAllNodes(layout);
             }
-            return all ? toAllNodes(layout) : toThisNode(layout);
+            ClusterDirectory directory = local.orElse(selected.directory());
+            if (!directory.hasCluster() && Files.exists(layout.nodeConf())) {
+                return toThisNode(layout);
+            }
+            LocalCluster cluster = new LocalCluster(directory, TerminalStream.messages(System.err));
+            for (Path file : files) {
+                cluster.loadImages(file).forEach(TerminalStream.messages(System.out));
+            }
+            return 0;
         }
 
         private int toThisNode(NodeDirectories layout) throws IOException {
@@ -84,7 +90,7 @@ public final class ImageCommand implements Callable<Integer> {
         /** Continues after a node that fails, so that the other nodes still get their images. */
         private int toAllNodes(NodeDirectories layout) throws IOException {
             int failures = 0;
-            try (NodeImages nodes = NodeImages.of(Credentials.read(layout.adminConf()))) {
+            try (NodeImages nodes = NodeImages.of(selected.search(layout).find().credentials())) {
                 for (Path file : files) {
                     for (String node : nodes.names()) {
                         try {

@@ -26,7 +26,7 @@ public final class LogLevelCommand implements Callable<Integer> {
     private static final String NODES = "/api/v1/nodes";
 
     @Mixin
-    private UserCommand.Cluster cluster = new UserCommand.Cluster();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(names = "--node", paramLabel = "NAME", description = "Only this node; can be repeated (default: all).")
     private List<String> nodes = List.of();
@@ -41,8 +41,7 @@ public final class LogLevelCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Credentials credentials = Credentials.read(
-                cluster.kubeconfig(), "run this on a control node, or select a cluster with --dir or --kubeconfig");
+        Credentials credentials = cluster.credentials();
         int exitCode = 0;
         try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
             for (String node : nodes.isEmpty() ? allNodes(api) : nodes) {

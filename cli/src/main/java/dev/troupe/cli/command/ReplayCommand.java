@@ -30,7 +30,7 @@ public final class ReplayCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
 
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(names = "--at", paramLabel = "TIME", description = "Prints every object as it was at this time.")
     private @Nullable String at;
@@ -56,7 +56,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if ((at != null ? 1 : 0) + (between ? 1 : 0) + (verify ? 1 : 0) > 1) {
             throw new IllegalArgumentException("use one of --at, --from with --to, and --verify");
         }
-        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             if (verify) {
                 return verify(client);
             }

@@ -12,11 +12,11 @@ import picocli.CommandLine.Mixin;
 @Command(name = "rotate-secret-key", description = "Encrypts all Secrets in the database with a new key.")
 public final class RotateSecretKeyCommand implements Callable<Integer> {
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Override
     public Integer call() throws IOException {
-        try (HistoryClient client = new HistoryClient(where.directory().kubeconfig())) {
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             JsonNode done = client.document("POST", "secret-keys", Map.of());
             System.out.println("encrypted " + done.path("rows").asLong() + " rows with a new key");
         }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.cli.client.ClusterSearch;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.client.JournalStatus;
 import dev.troupe.cli.client.NodeConditions;
 import dev.troupe.cli.client.Readiness;
+import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalCluster.NodeStatus;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -37,7 +40,7 @@ public final class StatusCommand implements Callable<Integer> {
     private static final String OWN_ADDRESS = "troupe.machine.address";
 
     @Mixin
-    private DirectoryOption where = new DirectoryOption();
+    private ClusterOptions selected = new ClusterOptions();
 
     @Mixin
     private LayoutOptions machine = new LayoutOptions();
@@ -79,17 +82,22 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        LocalCluster cluster = new LocalCluster(where.directory(), System.err::println);
-        ClusterState state = cluster.state().orElse(null);
-        if (state == null) {
-            Path admin = machine.layout().adminConf();
-            if (Files.exists(admin)) {
-                return ofThisMachine(admin);
-            }
-            System.err.println("there is no cluster in " + where.directory().root());
+        Optional<ClusterDirectory> local = selected.local(machine.layout());
+        if (local.isPresent()) {
+            return ofLocalCluster(local.get());
+        }
+        ClusterSearch search = selected.search(machine.layout());
+        if (search.files().isEmpty() && !selected.namesKubeconfig()) {
+            System.err.println("there is no cluster in " + selected.directory().root());
             return NOT_RUNNING;
         }
-        Path kubeconfig = where.directory().kubeconfig();
+        return throughApi(search.find());
+    }
+
+    private int ofLocalCluster(ClusterDirectory directory) throws IOException {
+        LocalCluster cluster = new LocalCluster(directory, System.err::println);
+        ClusterState state = cluster.state().orElseThrow();
+        Path kubeconfig = directory.kubeconfig();
         Credentials credentials = Credentials.read(kubeconfig);
         Map<String, Readiness> parts = new ConcurrentHashMap<>();
         cluster.nodes().parallelStream()
@@ -188,17 +196,19 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** A cluster of machines: reported by the control node that answers at its endpoint. */
-    private int ofThisMachine(Path admin) throws IOException {
-        Credentials credentials = Credentials.read(admin);
+    private int throughApi(ClusterSearch.Found cluster) throws IOException {
+        Credentials credentials = cluster.credentials();
         URI server;
         try (RestClient any = credentials.client().build()) {
             server = any.server();
         }
         Readiness readiness = Readiness.of(credentials, server);
-        System.out.printf("api       %s%nkubeconfig %s%n", credentials.server(), admin);
+        System.out.printf("api       %s%nkubeconfig %s%n", credentials.server(), cluster.kubeconfig());
         // Without a majority no node has the shared address.
         Path file = machine.layout().nodeConf();
-        Config node = Files.exists(file) ? NodeFile.settings(file) : ConfigFactory.empty();
+        Config node = selected.isOf(machine.layout()) && Files.isReadable(file)
+                ? NodeFile.settings(file)
+                : ConfigFactory.empty();
         List<URI> servers = node.hasPath(OWN_ADDRESS)
                 ? List.of(
                         server,

@@ -7,7 +7,6 @@ import dev.troupe.authentication.BootstrapTokenSecret;
 import dev.troupe.cli.join.TimeToLive;
 import dev.troupe.cli.join.TokenAdministration;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,25 +38,15 @@ public final class TokenCommand implements Callable<Integer> {
         return USAGE;
     }
 
-    /** Selects the cluster. */
-    static final class Cluster {
-        @Option(
-                names = "--kubeconfig",
-                paramLabel = "FILE",
-                defaultValue = "/etc/troupe/admin.conf",
-                description = "The administrator's kubeconfig (default: ${DEFAULT-VALUE}).")
-        private Path kubeconfig = Path.of("/etc/troupe/admin.conf");
-
-        TokenAdministration tokens() throws IOException {
-            return TokenAdministration.of(kubeconfig);
-        }
+    private static TokenAdministration tokens(ClusterOptions cluster) throws IOException {
+        return TokenAdministration.of(cluster.credentialsOfMachines());
     }
 
     /** {@code troupe token create}. */
     @Command(name = "create", description = "Creates a token.", mixinStandardHelpOptions = true)
     static final class Create implements Callable<Integer> {
         @Mixin
-        private Cluster cluster = new Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Parameters(paramLabel = "TOKEN", arity = "0..1", description = "The token (default: a random one).")
         private @Nullable String token;
@@ -98,7 +87,7 @@ public final class TokenCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            TokenAdministration tokens = cluster.tokens();
+            TokenAdministration tokens = tokens(cluster);
             BootstrapToken made = token == null ? BootstrapToken.random() : BootstrapToken.parse(token);
             List<String> allGroups = new ArrayList<>(groups);
             if (control) {
@@ -117,14 +106,14 @@ public final class TokenCommand implements Callable<Integer> {
         private static final String FORMAT = "%-25s %-11s %-22s %-24s %-40s %s%n";
 
         @Mixin
-        private Cluster cluster = new Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Option(names = "-o", paramLabel = "FORMAT", description = "json for scripts.")
         private String format = "";
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            List<TokenAdministration.Row> rows = cluster.tokens().list(Instant.now());
+            List<TokenAdministration.Row> rows = tokens(cluster).list(Instant.now());
             if (format.equals("json")) {
                 System.out.println(JsonMapper.builder()
                         .enable(SerializationFeature.INDENT_OUTPUT)
@@ -153,14 +142,14 @@ public final class TokenCommand implements Callable<Integer> {
     @Command(name = "delete", description = "Revokes tokens.", mixinStandardHelpOptions = true)
     static final class Delete implements Callable<Integer> {
         @Mixin
-        private Cluster cluster = new Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Parameters(paramLabel = "ID|TOKEN", arity = "1..*", description = "The first six characters, or all.")
         private List<String> tokens = new ArrayList<>();
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            TokenAdministration administration = cluster.tokens();
+            TokenAdministration administration = tokens(cluster);
             for (String token : tokens) {
                 String id = BootstrapToken.isId(token)
                         ? token

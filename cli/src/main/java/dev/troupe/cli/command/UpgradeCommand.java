@@ -1,6 +1,10 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.Json;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.upgrade.UpgradePlan;
 import dev.troupe.cli.upgrade.UpgradeTarget;
 import dev.troupe.host.terminal.TerminalStream;
@@ -8,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,16 +36,21 @@ public final class UpgradeCommand implements Callable<Integer> {
     /** Selects the cluster. */
     private static final class Target {
         @Mixin
-        private DirectoryOption where = new DirectoryOption();
+        private ClusterOptions selected = new ClusterOptions();
 
         @Mixin
         private LayoutOptions machine = new LayoutOptions();
 
         UpgradeTarget find() throws IOException {
-            return UpgradeTarget.find(
-                    where.directory(),
-                    machine.layout().adminConf(),
-                    machine.layout().nodeConf());
+            NodeDirectories layout = machine.layout();
+            Optional<ClusterDirectory> local = selected.local(layout);
+            if (local.isPresent()) {
+                return new UpgradeTarget.Local(new LocalCluster(local.get(), System.err::println), local.get());
+            }
+            Credentials credentials = selected.search(layout).find().credentials();
+            return selected.isOf(layout)
+                    ? new UpgradeTarget.Machines(credentials, layout.nodeConf())
+                    : new UpgradeTarget.Remote(credentials);
         }
     }
 

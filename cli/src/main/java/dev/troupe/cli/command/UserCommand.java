@@ -1,6 +1,7 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.authentication.Revocation;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.user.CertificateRevocations;
 import dev.troupe.cli.user.UserAdministration;
 import dev.troupe.host.file.DurableFiles;
@@ -35,35 +36,6 @@ public final class UserCommand implements Callable<Integer> {
         return USAGE;
     }
 
-    /** Selects the cluster. */
-    static final class Cluster {
-        private static final Path INITIALIZED = Path.of("/etc/troupe/admin.conf");
-
-        @Option(
-                names = "--kubeconfig",
-                paramLabel = "FILE",
-                description = "The administrator's kubeconfig (default: the local cluster's, or else"
-                        + " /etc/troupe/admin.conf).")
-        private @Nullable Path kubeconfig;
-
-        @Mixin
-        private DirectoryOption where = new DirectoryOption();
-
-        UserAdministration users() throws IOException {
-            return UserAdministration.of(kubeconfig());
-        }
-
-        CertificateRevocations revocations() throws IOException {
-            return CertificateRevocations.of(kubeconfig());
-        }
-
-        Path kubeconfig() {
-            Path local = where.directory().kubeconfig();
-            Path usual = Files.exists(local) ? local : INITIALIZED;
-            return kubeconfig == null ? usual : kubeconfig;
-        }
-    }
-
     /** {@code troupe user add}. */
     @Command(
             name = "add",
@@ -71,7 +43,7 @@ public final class UserCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     static final class Add implements Callable<Integer> {
         @Mixin
-        private Cluster cluster = new Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Parameters(paramLabel = "NAME", description = "The user's name, as in role bindings.")
         private String name = "";
@@ -99,7 +71,9 @@ public final class UserCommand implements Callable<Integer> {
                 throw new IOException(file + " exists; choose another file with --output");
             }
             DurableFiles.write(
-                    file, DurableFiles.Access.PRIVATE, cluster.users().add(name, groups, Duration.ofDays(days)));
+                    file,
+                    DurableFiles.Access.PRIVATE,
+                    UserAdministration.of(cluster.credentials()).add(name, groups, Duration.ofDays(days)));
             System.out.println("user \"" + name + "\" added; the kubeconfig is in " + file);
             return 0;
         }
@@ -114,11 +88,13 @@ public final class UserCommand implements Callable<Integer> {
         private static final String FORMAT = "%-30s %-40s %s%n";
 
         @Mixin
-        private Cluster cluster = new Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            List<UserAdministration.User> users = cluster.users().list(Instant.now());
+            Credentials credentials = cluster.credentials();
+            List<UserAdministration.User> users =
+                    UserAdministration.of(credentials).list(Instant.now());
             if (!users.isEmpty()) {
                 System.out.printf(FORMAT, "NAME", "GROUPS", "EXPIRES");
             }
@@ -126,7 +102,8 @@ public final class UserCommand implements Callable<Integer> {
                 String groups = user.groups().isEmpty() ? "<none>" : String.join(",", user.groups());
                 System.out.printf(FORMAT, user.name(), groups, user.expires().truncatedTo(ChronoUnit.SECONDS));
             }
-            List<Revocation> revoked = cluster.revocations().list().all();
+            List<Revocation> revoked =
+                    CertificateRevocations.of(credentials).list().all();
             if (!revoked.isEmpty()) {
                 System.out.printf("%s%-30s %s%n", users.isEmpty() ? "" : "\n", "REVOKED", "CERTIFICATES");
             }

@@ -3,6 +3,7 @@ package dev.troupe.cli.command;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.Revocation;
+import dev.troupe.cli.user.CertificateRevocations;
 import dev.troupe.pki.KubeconfigContext;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
@@ -27,7 +28,7 @@ final class UserRevokeCommand implements Callable<Integer> {
     private static final String PEM = "-----BEGIN";
 
     @Mixin
-    private UserCommand.Cluster cluster = new UserCommand.Cluster();
+    private ClusterOptions cluster = new ClusterOptions();
 
     @ArgGroup(multiplicity = "1")
     private Lost lost = new Lost();
@@ -50,10 +51,10 @@ final class UserRevokeCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Revocation made;
         if (lost.file == null) {
-            made = cluster.revocations().revoke(lost.user);
+            made = CertificateRevocations.of(cluster.credentials()).revoke(lost.user);
         } else {
             X509Certificate certificate = read(lost.file);
-            made = cluster.revocations().revoke(certificate);
+            made = CertificateRevocations.of(cluster.credentials()).revoke(certificate);
         }
         System.out.printf("revoked: certificates of \"%s\" %s%n", made.user(), made.certificates());
         if (made.user().equals(Pki.ADMIN_USER)) {

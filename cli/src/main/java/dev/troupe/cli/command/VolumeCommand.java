@@ -1,6 +1,5 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.client.OrphanedVolumes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,9 +24,8 @@ public final class VolumeCommand implements Callable<Integer> {
         return USAGE;
     }
 
-    private static OrphanedVolumes of(UserCommand.Cluster cluster) throws IOException {
-        return new OrphanedVolumes(Credentials.read(
-                cluster.kubeconfig(), "run this on a control node, or select a cluster with --dir or --kubeconfig"));
+    private static OrphanedVolumes of(ClusterOptions cluster) throws IOException {
+        return new OrphanedVolumes(cluster.credentials());
     }
 
     /** {@code troupe volume orphans}. */
@@ -40,7 +38,7 @@ public final class VolumeCommand implements Callable<Integer> {
         private static final String FORMAT = "%-40s  %-15s  %-8s  %s%n";
 
         @Mixin
-        private UserCommand.Cluster cluster = new UserCommand.Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Override
         public Integer call() throws IOException {
@@ -72,7 +70,7 @@ public final class VolumeCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     static final class Remove implements Callable<Integer> {
         @Mixin
-        private UserCommand.Cluster cluster = new UserCommand.Cluster();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Parameters(paramLabel = "NAME", arity = "1..*", description = "As troupe volume orphans shows it.")
         private List<String> names = List.of();

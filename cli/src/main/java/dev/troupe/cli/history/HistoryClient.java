@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,12 +25,8 @@ public final class HistoryClient implements AutoCloseable {
 
     private final RestClient api;
 
-    /** @param kubeconfig identifies the cluster and the user */
-    public HistoryClient(Path kubeconfig) throws IOException {
-        this.api = Credentials.read(kubeconfig)
-                .client()
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
+    public HistoryClient(Credentials credentials) {
+        this.api = credentials.client().connectTimeout(CONNECT_TIMEOUT).build();
     }
 
     /**

@@ -9,28 +9,18 @@ import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** Reads and changes objects with a kubeconfig of {@code troupe init}. */
+/** Reads and changes objects as an administrator. */
 public final class Administrator {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Credentials credentials;
 
-    private Administrator(Credentials credentials) {
+    public Administrator(Credentials credentials) {
         this.credentials = credentials;
-    }
-
-    /**
-     * Reads a kubeconfig with one cluster and one user, which contains their certificates.
-     *
-     * @throws IOException if it cannot be read or has another format
-     */
-    public static Administrator of(Path kubeconfig) throws IOException {
-        return new Administrator(Credentials.read(kubeconfig, "run this on a control node, or set --kubeconfig"));
     }
 
     /** Where the API is, as {@code https://host:port}. */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.cli.client.Credentials;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,8 @@ public final class TokenAdministration {
         this.administrator = administrator;
     }
 
-    /** @param kubeconfig the administrator's */
-    public static TokenAdministration of(Path kubeconfig) throws IOException {
-        return new TokenAdministration(Administrator.of(kubeconfig));
+    public static TokenAdministration of(Credentials administrator) {
+        return new TokenAdministration(new Administrator(administrator));
     }
 
     /**

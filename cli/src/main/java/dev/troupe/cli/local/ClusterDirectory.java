@@ -40,6 +40,11 @@ public record ClusterDirectory(Path root) {
         return root.resolve("cluster.json");
     }
 
+    /** Whether a cluster has been created in it. */
+    public boolean hasCluster() {
+        return Files.exists(state());
+    }
+
     /** The admin's kubeconfig. */
     public Path kubeconfig() {
         return root.resolve("kubeconfig");

@@ -8,38 +8,19 @@ import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.SchemaState;
 import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster to upgrade: a local one, or the one to which this machine belongs. */
+/** The cluster to upgrade: a local one, the one to which this machine belongs, or any other. */
 public interface UpgradeTarget {
     /** Reads the facts about the cluster, and changes nothing. */
     UpgradeFacts facts() throws IOException, SQLException;
 
     /** Ends the time in which older versions can use the cluster's database. */
     void finish() throws IOException, SQLException;
-
-    /**
-     * Finds it.
-     *
-     * @param adminConf the administrator's kubeconfig of this machine
-     * @param nodeConf the configuration of this machine's node
-     */
-    static UpgradeTarget find(ClusterDirectory directory, Path adminConf, Path nodeConf) throws IOException {
-        LocalCluster cluster = new LocalCluster(directory, System.err::println);
-        if (cluster.state().isPresent()) {
-            return new Local(cluster, directory);
-        }
-        if (!Files.exists(adminConf)) {
-            throw new IOException(
-                    "there is no cluster in " + directory.root() + ", and this machine is no control node");
-        }
-        return new Machines(adminConf, nodeConf);
-    }
 
     /** The state of the database in a node's configuration; empty if it is embedded and does not run. */
     static Optional<SchemaState> schema(Path nodeConf) throws IOException, SQLException {
@@ -81,16 +62,29 @@ public interface UpgradeTarget {
     }
 
     /** A cluster of machines, of which this one is a control node. */
-    record Machines(Path adminConf, Path nodeConf) implements UpgradeTarget {
+    record Machines(Credentials credentials, Path nodeConf) implements UpgradeTarget {
         @Override
         public UpgradeFacts facts() throws IOException, SQLException {
-            return UpgradeReader.read(
-                    Credentials.read(adminConf), false, UpgradeTarget.schema(nodeConf), name -> false);
+            return UpgradeReader.read(credentials, false, UpgradeTarget.schema(nodeConf), name -> false);
         }
 
         @Override
         public void finish() throws IOException, SQLException {
             UpgradeTarget.finish(nodeConf);
+        }
+    }
+
+    /** A cluster of which only the API can be reached. */
+    record Remote(Credentials credentials) implements UpgradeTarget {
+        @Override
+        public UpgradeFacts facts() throws IOException {
+            return UpgradeReader.read(credentials, false, Optional.empty(), name -> false);
+        }
+
+        @Override
+        public void finish() throws IOException {
+            throw new IOException(
+                    "this needs the cluster's database: run it on a control node, with --kubeconfig /etc/troupe/admin.conf");
         }
     }
 }

@@ -6,13 +6,13 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.Revocation;
 import dev.troupe.authentication.RevocationList;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.Administrator;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,9 +33,8 @@ public final class CertificateRevocations {
         this.administrator = administrator;
     }
 
-    /** @param kubeconfig the administrator's kubeconfig */
-    public static CertificateRevocations of(Path kubeconfig) throws IOException {
-        return new CertificateRevocations(Administrator.of(kubeconfig));
+    public static CertificateRevocations of(Credentials administrator) {
+        return new CertificateRevocations(new Administrator(administrator));
     }
 
     /** The cluster's revocations. */

@@ -7,6 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.RevocationList;
 import dev.troupe.certificates.CertificateSigner;
+import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.Administrator;
 import dev.troupe.pki.CertificateRequest;
 import dev.troupe.pki.Identity;
@@ -15,7 +16,6 @@ import dev.troupe.pki.Pem;
 import dev.troupe.pki.SigningRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,9 +37,8 @@ public final class UserAdministration {
         this.administrator = administrator;
     }
 
-    /** @param kubeconfig the administrator's kubeconfig */
-    public static UserAdministration of(Path kubeconfig) throws IOException {
-        return new UserAdministration(Administrator.of(kubeconfig));
+    public static UserAdministration of(Credentials administrator) {
+        return new UserAdministration(new Administrator(administrator));
     }
 
     /** A user with a certificate. */

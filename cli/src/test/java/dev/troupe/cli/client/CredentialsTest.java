@@ -25,6 +25,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CredentialsTest {
     @TempDir
@@ -78,11 +80,56 @@ class CredentialsTest {
         }
     }
 
+    private Credentials ofUser(String user) throws IOException {
+        Pki.open(folder, List.of("127.0.0.1"), List.of(), Instant.now());
+        return Credentials.read(Files.writeString(folder.resolve("config"), """
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:1", certificate-authority: ca.crt}}]
+                users: [{name: u, user: %s}]
+                """.formatted(user)));
+    }
+
+    private Credentials ofPlugin(String script) throws IOException {
+        Files.writeString(folder.resolve("login.sh"), script);
+        return ofUser(
+                "{exec: {apiVersion: client.authentication.k8s.io/v1, command: sh, args: ['%s'], env: [{name: WHO, value: ann}]}}"
+                        .formatted(folder.resolve("login.sh")));
+    }
+
+    @Test
+    void aUserMayHaveAToken() throws IOException {
+        Credentials credentials = ofUser("{token: hidden}");
+        assertThat(credentials.token()).isEqualTo("hidden");
+        assertThat(credentials.toString()).doesNotContain("hidden");
+    }
+
+    @Test
+    void aPluginGetsItsVariablesAndGivesTheToken() throws IOException {
+        assertThat(ofPlugin("""
+                case $KUBERNETES_EXEC_INFO in *'"kind":"ExecCredential"'*) printf '{"status":{"token":"%s"}}' "$WHO";; esac
+                """).token()).isEqualTo("ann");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            exit 3      | has ended with exit code 3
+            echo hidden | has printed no JSON
+            echo {}     | has printed neither status.token nor status.clientCertificateData
+            yes         | has printed more than 1 MiB
+            """)
+    void aPluginThatFailsIsNamed(String script, String cause) {
+        assertThatThrownBy(() -> ofPlugin(script)).hasMessage("the credential plugin sh " + cause);
+    }
+
+    @Test
+    void aUserWhoIsToBeImpersonatedIsNotIgnored() {
+        assertThatThrownBy(() -> ofUser("{token: t, as: bob}")).hasMessageEndingWith("troupe does not support as");
+    }
+
     @Test
     void saysWhatIsWrongWithTheFile() throws Exception {
-        assertThatThrownBy(() -> Credentials.read(folder.resolve("none"), "use --kubeconfig"))
+        assertThatThrownBy(() -> Credentials.read(folder.resolve("none")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("none does not exist; use --kubeconfig");
+                .hasMessageContaining("none does not exist; start the cluster");
         Path other = Files.writeString(folder.resolve("other"), "clusters: []\n");
         assertThatThrownBy(() -> Credentials.read(other))
                 .hasMessageContaining("there is no certificate-authority-data");

@@ -63,7 +63,7 @@ class RoleRowsTest {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         X509Certificate authority =
                 CertificateAuthority.create("test", Instant.now()).self().certificate();
-        Credentials credentials = new Credentials(address, authority, SSLContext.getDefault());
+        Credentials credentials = new Credentials(address, authority, SSLContext.getDefault(), "");
         AnonymousClient stranger = new AnonymousClient(authority);
         try (AdminClient api = new AdminClient(credentials, address)) {
             BenchmarkRow row = RoleRows.ROWS.stream()

@@ -66,6 +66,11 @@ public final class Programs {
                 .collect(Collectors.toSet()));
     }
 
+    /** A program that the user has chosen, such as a credential plugin. It ends before its caller, and gets all variables. */
+    public static ProcessBuilder ofUser(List<String> command) {
+        return keeping(command, _ -> true);
+    }
+
     /** A JVM that runs Troupe, with the variables that its own child programs need. */
     public static ProcessBuilder node(List<String> command) {
         return keeping(command, name -> isUsual(name) || OUTSIDE.contains(name) || JVM.contains(name));

@@ -1,0 +1,88 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.cli.client.ClusterSearch;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.cli.local.ClusterDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of every command that only talks to the API: they select the cluster, as those of kubectl do. */
+public final class ClusterOptions {
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "The cluster's kubeconfig (default: $KUBECONFIG, the local cluster's, /etc/troupe/admin.conf,"
+                    + " or ~/.kube/config).")
+    private @Nullable Path kubeconfig;
+
+    @Option(
+            names = "--context",
+            paramLabel = "NAME",
+            description = "The kubeconfig's context (default: the current one).")
+    private String context = "";
+
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
+
+    /** Finds the cluster, and reads the user's credentials. */
+    Credentials credentials() throws IOException {
+        return search(new LayoutOptions().layout()).find().credentials();
+    }
+
+    /** As {@link #credentials}, but this machine's node comes before a local cluster, which no machine can join. */
+    Credentials credentialsOfMachines() throws IOException {
+        List<Path> usual = List.of(
+                new LayoutOptions().layout().adminConf(), where.directory().kubeconfig());
+        return new ClusterSearch(given(), context, usual, System.getenv())
+                .find()
+                .credentials();
+    }
+
+    /** @param machine the folders that this machine's node would have */
+    ClusterSearch search(NodeDirectories machine) {
+        List<Path> usual = List.of(where.directory().kubeconfig(), machine.adminConf());
+        return new ClusterSearch(given(), context, usual, System.getenv());
+    }
+
+    private Optional<Path> given() {
+        return Optional.ofNullable(kubeconfig)
+                .or(() -> where.isGiven() ? Optional.of(where.directory().kubeconfig()) : Optional.empty());
+    }
+
+    /** The directory that {@code --dir} names, or the default one. */
+    ClusterDirectory directory() {
+        return where.directory();
+    }
+
+    /** The directory of the selected cluster, if that is a local one. It may have no kubeconfig yet. */
+    Optional<ClusterDirectory> local(NodeDirectories machine) {
+        List<Path> files = search(machine).files();
+        boolean isDefault = files.isEmpty() && kubeconfig == null;
+        ClusterDirectory candidate = isDefault || files.size() != 1
+                ? where.directory()
+                : ClusterDirectory.of(files.getFirst().toAbsolutePath().resolveSibling("."));
+        boolean isSelected = isDefault || (files.size() == 1 && isSame(files.getFirst(), candidate.kubeconfig()));
+        return Optional.of(candidate).filter(directory -> isSelected && context.isEmpty() && directory.hasCluster());
+    }
+
+    /** Whether the selected cluster is that of this machine's node. */
+    boolean isOf(NodeDirectories machine) {
+        List<Path> files = search(machine).files();
+        return files.size() == 1 && isSame(files.getFirst(), machine.adminConf());
+    }
+
+    /** Whether an option selects a kubeconfig or a context. */
+    boolean namesKubeconfig() {
+        return kubeconfig != null || !context.isEmpty();
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
+    }
+}
