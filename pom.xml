@@ -38,6 +38,7 @@
     <module>service-lb</module>
     <module>storage-actor</module>
     <module>vxlan-net</module>
+    <module>add-ons</module>
     <module>cluster</module>
     <module>server</module>
     <module>cli</module>
@@ -253,6 +254,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>vxlan-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>add-ons</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

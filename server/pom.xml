@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>add-ons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>workload-actor</artifactId>
     </dependency>
     <dependency>

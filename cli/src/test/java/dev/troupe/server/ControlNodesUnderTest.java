@@ -69,9 +69,13 @@ final class ControlNodesUnderTest implements AutoCloseable {
 
     /** @param clock for the validity of certificates */
     ControlNodesUnderTest(Path directory, InstantSource clock) throws IOException {
+        this(directory, clock, new InMemoryCluster(clock));
+    }
+
+    ControlNodesUnderTest(Path directory, InstantSource clock, InMemoryCluster cluster) throws IOException {
         this.directory = directory;
         this.clock = clock;
-        this.cluster = new InMemoryCluster(clock);
+        this.cluster = cluster;
         Files.createDirectory(directory.resolve("pki"));
         this.pki = open(clock.instant());
     }

@@ -1,6 +1,7 @@
 package dev.troupe.server;
 
 import com.typesafe.config.Config;
+import dev.troupe.addons.AddOns;
 import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
@@ -15,6 +16,7 @@ import dev.troupe.persistence.database.DataDirectory;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.pki.Pki;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeLeaseService;
@@ -24,6 +26,7 @@ import dev.troupe.protocol.time.BackOff;
 import dev.troupe.server.settings.NodeConfig;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -240,7 +244,7 @@ final class ControlNodeStart {
         return api;
     }
 
-    /** Renews the certificates, and competes for the shared address. */
+    /** Renews the certificates, competes for the shared address, and applies the add-ons. */
     private void keepRunning(ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api) {
         certificates.keep(system, layer.feed());
         ApiVirtualIp.start(
@@ -250,6 +254,11 @@ final class ControlNodeStart {
                 layer.lease(),
                 member.failover(),
                 () -> api.drain(sharedAddress));
+        URI server = URI.create("https://" + node.address() + ':' + api.port());
+        Supplier<RestClient> clients =
+                AddOns.clients(server, member.certificates().pki().authority(), clock);
+        new AddOns(node.manifests(), node.name(), clients, layer.controllers().events(), clock)
+                .start(system.getWhenTerminated());
     }
 
     private void reportReady(ChangeFeed feed, NodeAgentHandle agent) {

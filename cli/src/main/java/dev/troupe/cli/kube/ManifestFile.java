@@ -1,11 +1,8 @@
 package dev.troupe.cli.kube;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
+import dev.troupe.api.codec.ManifestDocument;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.pki.Egress;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads manifest files: YAML or JSON, with one or several documents, each an object or a List. */
@@ -89,49 +85,12 @@ public final class ManifestFile {
 
     /** As {@link #read}. @param source the name of the text in messages */
     static List<Manifest> parse(String source, byte[] text) {
-        List<JsonNode> documents;
-        try {
-            documents = YamlDocuments.read(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(source + ", " + Failures.text(e), e);
-        }
-        List<Manifest> manifests = new ArrayList<>();
-        for (int i = 0; i < documents.size(); i++) {
-            if (!documents.get(i).isNull()) {
-                add(source + (documents.size() == 1 ? "" : ", document " + (i + 1)), documents.get(i), manifests);
-            }
-        }
-        if (manifests.isEmpty()) {
+        List<ManifestDocument> documents = ManifestDocument.parse(source, text);
+        if (documents.isEmpty()) {
             throw new IllegalArgumentException(source + " contains no objects");
         }
-        return manifests;
-    }
-
-    private static void add(String origin, JsonNode document, List<Manifest> to) {
-        if (!(document instanceof ObjectNode object)) {
-            throw new IllegalArgumentException(origin + ": this is not a Kubernetes object");
-        }
-        require(origin, object, "apiVersion");
-        require(origin, object, "kind");
-        JsonNode items = object.path("items");
-        if (Json.text(object, "kind").endsWith("List") && items.isArray()) {
-            for (int i = 0; i < items.size(); i++) {
-                add(origin + ", item " + (i + 1), items.get(i), to);
-            }
-            return;
-        }
-        JsonNode metadata = object.path("metadata");
-        if (Json.text(metadata, "name").isEmpty()
-                && Json.text(metadata, "generateName").isEmpty()) {
-            throw new IllegalArgumentException(
-                    origin + ", " + Json.text(object, "kind") + ": metadata.name is missing");
-        }
-        to.add(new Manifest(origin, object));
-    }
-
-    private static void require(String origin, JsonNode object, String field) {
-        if (Json.text(object, field).isEmpty()) {
-            throw new IllegalArgumentException(origin + ": " + field + " is missing");
-        }
+        return documents.stream()
+                .map(each -> new Manifest(each.origin(), each.object()))
+                .toList();
     }
 }

@@ -54,7 +54,8 @@ class ArchitectureTest {
             Map.entry("storage", "resource host"),
             Map.entry("vxlan", "controller host"),
             Map.entry("cluster", "authentication persistence service"),
-            Map.entry("server", "apiserver certificates cluster node scheduler storage vxlan workload"),
+            Map.entry("addons", "pki"),
+            Map.entry("server", "addons apiserver certificates cluster node scheduler storage vxlan workload"),
             Map.entry("cli", "server kubectl"));
 
     private static final Pattern API_PACKAGE = Pattern.compile("dev\\.troupe\\.(api(\\.\\w+)?)(\\..+)?");

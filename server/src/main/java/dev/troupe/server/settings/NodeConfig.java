@@ -47,6 +47,11 @@ public record NodeConfig(
         return parent == null ? data : parent;
     }
 
+    /** The folder of the add-ons: {@code /etc/troupe/manifests}, or {@code manifests} in a local cluster's directory. */
+    public Path manifests() {
+        return pki.resolveSibling("manifests");
+    }
+
     /** Exists, beside the ready file, while the whole cluster is being stopped, and not only this node. */
     public Path downFile() {
         return readyFile.resolveSibling("down");

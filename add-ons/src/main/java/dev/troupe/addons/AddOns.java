@@ -1,0 +1,129 @@
+package dev.troupe.addons;
+
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.Pki;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.object.UserInfo;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the manifests in a control node's folder applied. It uses the API as any client does, so admission, webhooks and the audit
+ * log see its writes. Without the folder it sends no request.
+ */
+public final class AddOns {
+    /** The user in history and in the audit log. */
+    private static final String USER = UserInfo.system("add-ons").user();
+
+    static final String COMPONENT = "add-ons";
+
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(AddOns.class), COMPONENT);
+    private static final Duration REPEAT = Duration.ofMinutes(1);
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** So many rounds with problems follow a change at once: a new kind or webhook needs a moment. */
+    private static final int QUICK_ROUNDS = 5;
+
+    private final ManifestFolder folder;
+    private final String node;
+    private final Supplier<RestClient> clients;
+    private final EventRecorder events;
+    private final InstantSource clock;
+
+    private List<ManifestFolder.ManifestFile> seen = List.of();
+    private Instant due = Instant.MIN;
+    private int failedRounds;
+    private Set<String> lastProblems = Set.of();
+
+    /** @param clients gives a new client for each round */
+    public AddOns(Path folder, String node, Supplier<RestClient> clients, EventRecorder events, InstantSource clock) {
+        this.folder = new ManifestFolder(folder);
+        this.node = node;
+        this.clients = clients;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /** Gives clients with all rights. Their certificates exist only in memory. */
+    public static Supplier<RestClient> clients(URI server, CertificateAuthority authority, InstantSource clock) {
+        return () -> RestClient.builder(
+                        server,
+                        authority
+                                .client(USER, List.of(Pki.MASTERS), clock.instant())
+                                .tls(authority.self().certificate(), clock))
+                .timeout(TIMEOUT)
+                .accept(RestRequest.JSON)
+                .build();
+    }
+
+    /** Looks at the folder every two seconds, until {@code end} completes. */
+    public void start(CompletionStage<?> end) {
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofVirtual().name("troupe-add-ons").factory());
+        thread.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        end.whenComplete((_, _) -> thread.shutdownNow());
+    }
+
+    /** Acts only on a folder that is as it was at the last look, so that a file that is being written deletes nothing. */
+    public void look() {
+        try {
+            Optional<List<ManifestFolder.ManifestFile>> files = folder.look();
+            if (files.isEmpty()) {
+                return;
+            }
+            if (!files.get().equals(seen)) {
+                seen = files.get();
+                due = Instant.MIN;
+                failedRounds = 0;
+            } else if (!clock.instant().isBefore(due)) {
+                round();
+            }
+        } catch (IOException | RuntimeException e) {
+            FAILURES.warn("apply the manifests in", folder.root(), e);
+        }
+    }
+
+    private void round() throws IOException {
+        try (RestClient client = clients.get()) {
+            AddOnApi api = new AddOnApi(client);
+            Optional<String> uid = api.nodeUid(node);
+            if (uid.isPresent()) {
+                report(new AddOnRound(api, folder, node, uid.get()).run(seen));
+            }
+        }
+    }
+
+    /** A problem counts from its second round: an object may only have come before its definition or namespace. */
+    private void report(List<AddOnRound.Problem> problems) {
+        for (AddOnRound.Problem problem : problems) {
+            if (lastProblems.contains(problem.message())) {
+                FAILURES.warn("apply", problem.file(), problem.message());
+                if (problem.inventory() != null) {
+                    events.record(problem.inventory(), "", "Warning", "FailedApply", problem.message(), COMPONENT);
+                }
+            }
+        }
+        Set<String> now = problems.stream().map(AddOnRound.Problem::message).collect(Collectors.toSet());
+        boolean isAgainAtOnce = !now.isEmpty() && ++failedRounds <= QUICK_ROUNDS;
+        due = clock.instant().plus(isAgainAtOnce ? Duration.ZERO : REPEAT);
+        lastProblems = now;
+    }
+}

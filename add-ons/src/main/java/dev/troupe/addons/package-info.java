@@ -1,0 +1,5 @@
+/** Applies the manifests in a folder of a control node, and keeps them applied. */
+@NullMarked
+package dev.troupe.addons;
+
+import org.jspecify.annotations.NullMarked;

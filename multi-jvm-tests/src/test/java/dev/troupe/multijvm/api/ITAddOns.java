@@ -1,0 +1,47 @@
+package dev.troupe.multijvm.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.multijvm.ClusterExtension;
+import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.CommandLineOfTroupe;
+import dev.troupe.multijvm.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The folder of add-ons in a real cluster. */
+@ExtendWith(ClusterExtension.class)
+class ITAddOns {
+    @Test
+    void aFileWithADefinitionAndItsObjectComesAndGoes(ClusterUnderTest cluster, Workspace workspace)
+            throws IOException {
+        Path file = Files.createDirectories(cluster.directory().resolve("manifests"))
+                .resolve("gadgets.yaml");
+        String definition = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/gadgets.add-ons.example.com";
+        String gadget = "/apis/add-ons.example.com/v1/namespaces/" + workspace.namespace() + "/gadgets/first";
+        Files.writeString(file, """
+                apiVersion: add-ons.example.com/v1
+                kind: Gadget
+                metadata: {name: first, namespace: %s}
+                ---
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: gadgets.add-ons.example.com}
+                spec:
+                  group: add-ons.example.com
+                  scope: Namespaced
+                  names: {kind: Gadget, plural: gadgets}
+                  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+                """.formatted(workspace.namespace()));
+        workspace.awaitTrue(() -> workspace.api().get(gadget).code() == 200);
+        assertThat(new CommandLineOfTroupe(cluster.directory()).run("history", "-n", workspace.namespace()))
+                .containsPattern("system:troupe:add-ons .*first: created");
+
+        Files.delete(file);
+
+        workspace.awaitTrue(() -> workspace.api().get(definition).code() == 404);
+    }
+}
