@@ -108,6 +108,7 @@ class ControllerRolesTest {
             Map.entry("ApiVirtualIp", List.of()),
             Map.entry("EntityLease", List.of()),
             // These write with the rights of their server.
+            Map.entry("AddOns", List.of()),
             Map.entry("ApiServiceChecks", List.of()),
             Map.entry("PortCondition", List.of()));
 

@@ -1,9 +1,9 @@
 package dev.troupe.cluster.lease;
 
-import dev.troupe.cluster.membership.Reachability;
+import dev.troupe.cluster.membership.MemberReachability;
 
 /** Which control nodes vote on the leases of nodes: all that gossip, or the voters of a replicated journal. */
-public interface Electorate extends Reachability {
+public interface Electorate extends MemberReachability {
     /** Whether this control node votes. */
     boolean votes();
 

@@ -67,7 +67,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     private final long begun = System.nanoTime();
     private final String address;
     private final NodeLease lease;
-    private final Reachability reachability;
+    private final MemberReachability reachability;
     private final Announcer announcer;
     private final Supplier<CompletionStage<Void>> drain;
     private final Cluster cluster;
@@ -117,7 +117,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
             String address,
             String own,
             NodeLease lease,
-            Reachability reachability,
+            MemberReachability reachability,
             Supplier<CompletionStage<Void>> drain) {
         if (address.isEmpty()) {
             return;
@@ -134,7 +134,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     static Behavior<Command> create(
             String address,
             NodeLease lease,
-            Reachability reachability,
+            MemberReachability reachability,
             Announcer announcer,
             Supplier<CompletionStage<Void>> drain) {
         return Behaviors.setup(context -> Behaviors.withTimers(
@@ -160,7 +160,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
             TimerScheduler<Command> timers,
             String address,
             NodeLease lease,
-            Reachability reachability,
+            MemberReachability reachability,
             Announcer announcer,
             Supplier<CompletionStage<Void>> drain) {
         super(context);

@@ -21,15 +21,12 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
-import dev.troupe.protocol.journal.ChangeType;
-import dev.troupe.protocol.journal.JournalEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -56,9 +53,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ITMembers {
     private static final String SECRET_ROWS =
             "SELECT event_ser_manifest FROM event_journal WHERE starts_with(persistence_id, 'secrets/') ORDER BY ordering";
-
-    private static final int FILLED_OBJECTS = 1000;
-    private static final int ROWS = Integer.getInteger("troupe.members.rows", 3000);
 
     private final TestMembers members = new TestMembers();
 
@@ -93,27 +87,12 @@ class ITMembers {
         members.awaitExit(name);
     }
 
-    /** The history of a thousand objects. It is long enough for several pages of a copy. */
-    private static void fill(TestNode node) {
-        for (int number = 1; number * FILLED_OBJECTS <= ROWS; number++) {
-            List<CompletableFuture<Void>> writes = new ArrayList<>();
-            for (int i = 0; i < FILLED_OBJECTS; i++) {
-                JournalEntry created =
-                        Entries.creation(new ResourceKey("endpoints", "default", "e" + i), "x".repeat(200) + number);
-                JournalEntry entry =
-                        number == 1 ? created : new JournalEntry(ChangeType.UPDATED, created.event(), created.object());
-                writes.add(node.append(entry, number).toCompletableFuture());
-            }
-            writes.forEach(CompletableFuture::join);
-        }
-    }
-
     @Test
     @Order(1)
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // for a million rows
     void growsToFiveAndShrinksToThreeWhileAClientWrites() throws Exception {
         TestNode first = members.start("a");
-        fill(first);
+        LongHistory.write(first, Integer.getInteger("troupe.members.rows", 3000));
         first.put(secret("early"), "hunter2");
         long from = first.put(map("early"), "from the single node").revision();
         Recorder watch = new Recorder();

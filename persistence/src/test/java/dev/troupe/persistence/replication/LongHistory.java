@@ -1,0 +1,31 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.persistence.support.Entries;
+import dev.troupe.persistence.support.TestNode;
+import dev.troupe.protocol.journal.ChangeType;
+import dev.troupe.protocol.journal.JournalEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Fills a journal with the history of a thousand objects. */
+final class LongHistory {
+    private static final int OBJECTS = 1000;
+
+    private LongHistory() {}
+
+    static void write(TestNode node, int rows) {
+        for (int number = 1; number * OBJECTS <= rows; number++) {
+            List<CompletableFuture<Void>> writes = new ArrayList<>();
+            for (int i = 0; i < OBJECTS; i++) {
+                JournalEntry created =
+                        Entries.creation(new ResourceKey("endpoints", "default", "e" + i), "x".repeat(200) + number);
+                JournalEntry entry =
+                        number == 1 ? created : new JournalEntry(ChangeType.UPDATED, created.event(), created.object());
+                writes.add(node.append(entry, number).toCompletableFuture());
+            }
+            writes.forEach(CompletableFuture::join);
+        }
+    }
+}
