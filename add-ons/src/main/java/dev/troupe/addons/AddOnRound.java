@@ -35,6 +35,9 @@ final class AddOnRound {
     private final String nodeUid;
     private final List<Problem> problems = new ArrayList<>();
 
+    /** A new file whose objects are not known may be an old one under another name. Nothing is deleted then. */
+    private boolean hasUnknownFile;
+
     /**
      * Why a file, or an object of it, is not as it should be.
      *
@@ -67,7 +70,9 @@ final class AddOnRound {
         for (ManifestFolder.ManifestFile file : files) {
             Inventory known =
                     Objects.requireNonNullElse(before.remove(file.name()), Inventory.empty(node, file.name()));
-            attempt(file.name(), null, () -> addOns.add(record(file, known)));
+            if (!attempt(file.name(), null, () -> addOns.add(record(file, known)))) {
+                hasUnknownFile = true;
+            }
         }
         for (Inventory removed : before.values()) {
             Inventory empty = removed.with(removed.modified(), Map.of());
@@ -77,7 +82,7 @@ final class AddOnRound {
         for (AddOn addOn : addOns) {
             apply(addOn, all);
         }
-        for (AddOn addOn : addOns) {
+        for (AddOn addOn : hasUnknownFile ? List.<AddOn>of() : addOns) {
             boolean hasLeft = before.containsKey(addOn.inventory().file());
             attempt(addOn.inventory().file(), addOn.stored(), () -> prune(addOn, all, hasLeft));
         }
@@ -101,6 +106,7 @@ final class AddOnRound {
             }
         }
         if (!errors.isEmpty()) {
+            hasUnknownFile |= known.wanted().isEmpty();
             known.wanted().forEach(items::putIfAbsent);
         }
         Inventory now = known.with(objects.isEmpty() ? known.modified() : file.modified(), items);

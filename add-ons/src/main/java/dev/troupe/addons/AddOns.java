@@ -39,7 +39,7 @@ public final class AddOns {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** So many rounds with problems follow a change at once: a new kind or webhook needs a moment. */
+    /** So many rounds that fail are repeated at once: a new kind or webhook needs a moment. */
     private static final int QUICK_ROUNDS = 5;
 
     private final ManifestFolder folder;
@@ -102,6 +102,7 @@ public final class AddOns {
     }
 
     private void round() throws IOException {
+        due = ++failedRounds <= QUICK_ROUNDS ? Instant.MIN : clock.instant().plus(REPEAT);
         try (RestClient client = clients.get()) {
             AddOnApi api = new AddOnApi(client);
             Optional<String> uid = api.nodeUid(node);
@@ -121,9 +122,10 @@ public final class AddOns {
                 }
             }
         }
-        Set<String> now = problems.stream().map(AddOnRound.Problem::message).collect(Collectors.toSet());
-        boolean isAgainAtOnce = !now.isEmpty() && ++failedRounds <= QUICK_ROUNDS;
-        due = clock.instant().plus(isAgainAtOnce ? Duration.ZERO : REPEAT);
-        lastProblems = now;
+        lastProblems = problems.stream().map(AddOnRound.Problem::message).collect(Collectors.toSet());
+        if (problems.isEmpty()) {
+            failedRounds = 0;
+            due = clock.instant().plus(REPEAT);
+        }
     }
 }

@@ -63,6 +63,11 @@ record ManifestFolder(Path root) {
         if (content.length != file.bytes()) {
             throw new IOException(file.name() + " has changed while it was read");
         }
-        return ManifestDocument.parse(file.name(), content);
+        List<ManifestDocument> documents = ManifestDocument.parse(file.name(), content);
+        if (documents.isEmpty()) { // as after a download that has failed
+            throw new IllegalArgumentException(
+                    file.name() + " contains no objects; remove the file to delete those that it had");
+        }
+        return documents;
     }
 }

@@ -160,6 +160,7 @@ class AddOnsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            '# nothing'                                                  | contains no objects
             {broken                                                      | line
             {apiVersion: v1, kind: ConfigMapp, metadata: {name: one}}    | has no kind ConfigMapp in v1
             {apiVersion: v1, kind: ConfigMap, metadata: {generateName: a}} | needs metadata.name
@@ -173,6 +174,20 @@ class AddOnsTest {
         settle();
         assertThat(maps()).containsExactly("one=x", "other=x");
         assertThat(events.messages("FailedApply")).singleElement().asString().contains("a.yaml", cause);
+    }
+
+    @Test
+    void aFileThatGetsANewNameAndAMistakeLosesNothing() throws IOException {
+        write("n1/a.yaml", 0, map("one", "x") + map("two", "x"));
+        settle();
+        Files.delete(directory.resolve("n1/a.yaml"));
+        write("n1/b.yaml", 1, "{broken");
+        settle();
+        settle();
+        assertThat(maps()).containsExactly("one=x", "two=x");
+        write("n1/b.yaml", 2, map("one", "x"));
+        settle();
+        assertThat(maps()).containsExactly("one=x");
     }
 
     @Test
