@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *   <li>{@code --kubeconfig}, or {@code --dir}
  *   <li>the files in {@code KUBECONFIG} that exist
  *   <li>the clusters on this machine, unless a context is named
- *   <li>{@code ~/.kube/config}
+ *   <li>{@code ~/.kube/config}, unless {@code KUBECONFIG} is set
  * </ol>
  *
  * @param given the kubeconfig that an option selects
@@ -55,6 +55,18 @@ public record ClusterSearch(
         return new Found(Credentials.context(files, context));
     }
 
+    /** Whether the selected cluster is the one of this kubeconfig: it is this file, or it has the same CA. */
+    public boolean selects(Path kubeconfig) throws IOException {
+        List<Path> files = files();
+        if (context.isEmpty() && files.equals(List.of(kubeconfig))) {
+            return true;
+        }
+        return !files.isEmpty()
+                && Files.isReadable(kubeconfig)
+                && Credentials.authority(Credentials.context(files, context))
+                        .equals(Credentials.authority(Credentials.context(List.of(kubeconfig), "")));
+    }
+
     /** The kubeconfigs to use; empty if there is none. */
     public List<Path> files() {
         if (given.isPresent()) {
@@ -82,7 +94,9 @@ public record ClusterSearch(
 
     private List<Path> usual() {
         Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".kube", "config");
-        return Stream.concat(context.isEmpty() ? onThisMachine.stream() : Stream.empty(), Stream.of(home))
+        return Stream.concat(
+                        context.isEmpty() ? onThisMachine.stream() : Stream.empty(),
+                        listed().isEmpty() ? Stream.of(home) : Stream.empty())
                 .toList();
     }
 

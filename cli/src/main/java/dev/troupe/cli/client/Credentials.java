@@ -52,13 +52,21 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls,
                 throw new IllegalArgumentException(
                         "troupe does not support " + String.join(" and ", context.unsupportedFields()));
             }
-            X509Certificate authority = Pem.parseCertificate(context.authorityPem());
+            X509Certificate authority = authority(context);
             CredentialPlugin.Issued user = user(context);
             SSLContext tls = user.certificatePem().isEmpty()
                     ? trusting(authority)
                     : UserKey.identity(user.certificatePem(), user.keyPem()).tls(authority, InstantSource.system());
             return new Credentials(context.server(), authority, tls, user.token());
         } catch (IllegalArgumentException | GeneralSecurityException e) {
+            throw unusable(context.file().toString(), e);
+        }
+    }
+
+    static X509Certificate authority(KubeconfigContext context) throws IOException {
+        try {
+            return Pem.parseCertificate(context.authorityPem());
+        } catch (IllegalArgumentException e) {
             throw unusable(context.file().toString(), e);
         }
     }

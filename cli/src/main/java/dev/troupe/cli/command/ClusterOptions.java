@@ -61,20 +61,24 @@ public final class ClusterOptions {
     }
 
     /** The directory of the selected cluster, if that is a local one. It may have no kubeconfig yet. */
-    Optional<ClusterDirectory> local(NodeDirectories machine) {
-        List<Path> files = search(machine).files();
-        boolean isDefault = files.isEmpty() && kubeconfig == null;
-        ClusterDirectory candidate = isDefault || files.size() != 1
-                ? where.directory()
-                : ClusterDirectory.of(files.getFirst().toAbsolutePath().resolveSibling("."));
-        boolean isSelected = isDefault || (files.size() == 1 && isSame(files.getFirst(), candidate.kubeconfig()));
-        return Optional.of(candidate).filter(directory -> isSelected && context.isEmpty() && directory.hasCluster());
+    Optional<ClusterDirectory> local(NodeDirectories machine) throws IOException {
+        ClusterSearch search = search(machine);
+        List<Path> files = search.files();
+        if (files.isEmpty()) {
+            return Optional.of(where.directory()).filter(directory -> !namesKubeconfig() && directory.hasCluster());
+        }
+        ClusterDirectory beside = ClusterDirectory.of(files.getFirst().resolveSibling("."));
+        for (ClusterDirectory directory : List.of(beside, where.directory())) {
+            if (directory.hasCluster() && search.selects(directory.kubeconfig())) {
+                return Optional.of(directory);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the selected cluster is that of this machine's node. */
-    boolean isOf(NodeDirectories machine) {
-        List<Path> files = search(machine).files();
-        return files.size() == 1 && isSame(files.getFirst(), machine.adminConf());
+    boolean isOf(NodeDirectories machine) throws IOException {
+        return search(machine).selects(machine.adminConf());
     }
 
     /** Whether an option selects a kubeconfig or a context. */
@@ -82,7 +86,12 @@ public final class ClusterOptions {
         return kubeconfig != null || !context.isEmpty();
     }
 
-    private static boolean isSame(Path one, Path other) {
-        return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
+    /** For a subcommand, whose options may also stand before its name. */
+    ClusterOptions after(ClusterOptions parent) {
+        ClusterOptions both = new ClusterOptions();
+        both.kubeconfig = kubeconfig == null ? parent.kubeconfig : kubeconfig;
+        both.context = context.isEmpty() ? parent.context : context;
+        both.where = where.isGiven() ? where : parent.where;
+        return both;
     }
 }

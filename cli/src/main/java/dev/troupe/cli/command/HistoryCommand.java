@@ -49,6 +49,11 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json, one event a line.")
     private String format = "";
 
+    /** The options before the name of a subcommand. */
+    ClusterOptions cluster() {
+        return cluster;
+    }
+
     @Override
     public Integer call() throws IOException {
         if (object.isEmpty() && namespace == null) {

@@ -8,12 +8,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code troupe history compact}. */
 @Command(
         name = "compact",
         description = "Deletes the history before a point in time; the state at that time can still be shown.")
 public final class HistoryCompactCommand implements Callable<Integer> {
+    @ParentCommand
+    private HistoryCommand history = new HistoryCommand();
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -25,7 +29,8 @@ public final class HistoryCompactCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
+        try (HistoryClient client =
+                new HistoryClient(cluster.after(history.cluster()).credentials())) {
             String moment = before.isEmpty() ? retention(client) : before;
             JsonNode result = client.document("POST", "compaction", Map.of("before", moment));
             System.out.println(result.path("deleted").asLong() + " rows were deleted; history begins at revision "

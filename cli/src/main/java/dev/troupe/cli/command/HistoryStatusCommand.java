@@ -9,11 +9,15 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code troupe history status}. */
 @Command(name = "status", description = "Shows how far history reaches, and its size.")
 public final class HistoryStatusCommand implements Callable<Integer> {
     private static final double BYTES_PER_MIB = 1024.0 * 1024.0;
+
+    @ParentCommand
+    private HistoryCommand history = new HistoryCommand();
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -23,7 +27,8 @@ public final class HistoryStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
+        try (HistoryClient client =
+                new HistoryClient(cluster.after(history.cluster()).credentials())) {
             JsonNode status = client.document("GET", "compaction", Map.of());
             System.out.println(format.equals("json") ? status.toString() : text(status));
         }

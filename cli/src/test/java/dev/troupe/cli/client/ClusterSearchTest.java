@@ -3,6 +3,7 @@ package dev.troupe.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.cli.Terminal;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.Pki;
 import java.io.IOException;
@@ -89,6 +90,32 @@ class ClusterSearchTest {
                                 cluster(folder.resolve("two"), "two")));
         assertThat(found(null, "")).isEqualTo("two");
         assertThat(found(null, "one")).isEqualTo("one");
+    }
+
+    @Test
+    void aMisspeltVariableDoesNotSelectTheUsersUsualCluster() throws IOException {
+        cluster(home, "home");
+        environment.put("KUBECONFIG", folder.resolve("none").toString());
+        assertThatThrownBy(() -> found(null, ""))
+                .hasMessageStartingWith("there is no kubeconfig at " + folder.resolve("none"));
+    }
+
+    @Test
+    void aClusterIsRecognizedByItsAuthority() throws IOException {
+        cluster(node, "node");
+        Path copy = cluster(folder.resolve("copy"), "copy");
+        pki = Pki.open(folder.resolve("other"), List.of(), List.of(), Instant.now());
+        cluster(local, "local");
+        ClusterSearch search = new ClusterSearch(Optional.of(copy), "", List.of(local, node), environment);
+        assertThat(search.selects(node)).isTrue();
+        assertThat(search.selects(local)).isFalse();
+    }
+
+    @Test
+    void anOptionBeforeASubcommandCounts() {
+        Terminal.Outcome outcome = Terminal.run(
+                List.of("history", "--kubeconfig", folder.resolve("none").toString(), "status"));
+        assertThat(outcome.errors()).contains(folder.resolve("none") + " does not exist");
     }
 
     @Test
