@@ -40,6 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -64,6 +65,7 @@ final class AgentHarness implements AutoCloseable {
     final Faults subscriptions = new Faults();
     CompletableFuture<Long> ready = new CompletableFuture<>();
     final ActorTestKit testKit;
+    private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
     private ActorRef<NodeAgentSupervisor.Command> agent;
 
     AgentHarness(Path folder, Behaviour behaviour) {
@@ -109,7 +111,7 @@ final class AgentHarness implements AutoCloseable {
                 NodeLease.FOREVER,
                 EndpointDrain.NONE,
                 clock,
-                Executors.newVirtualThreadPerTaskExecutor(),
+                blocking,
                 ready);
     }
 
@@ -240,6 +242,9 @@ final class AgentHarness implements AutoCloseable {
     @Override
     public void close() {
         testKit.shutdownTestKit();
+        // A step that is under way would write into the folder while JUnit deletes it.
+        blocking.shutdownNow();
+        blocking.close();
         runtime.close();
     }
 

@@ -3,7 +3,6 @@ package dev.troupe.persistence.replication;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestNode;
-import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +18,9 @@ final class LongHistory {
         for (int number = 1; number * OBJECTS <= rows; number++) {
             List<CompletableFuture<Void>> writes = new ArrayList<>();
             for (int i = 0; i < OBJECTS; i++) {
-                JournalEntry created =
-                        Entries.creation(new ResourceKey("endpoints", "default", "e" + i), "x".repeat(200) + number);
-                JournalEntry entry =
-                        number == 1 ? created : new JournalEntry(ChangeType.UPDATED, created.event(), created.object());
+                ResourceKey key = new ResourceKey("endpoints", "default", "e" + i);
+                String data = "x".repeat(200) + number;
+                JournalEntry entry = number == 1 ? Entries.creation(key, data) : Entries.update(key, data);
                 writes.add(node.append(entry, number).toCompletableFuture());
             }
             writes.forEach(CompletableFuture::join);

@@ -32,4 +32,13 @@ public final class Entries {
                 List.of(new DomainEvent.Created()), null, UserInfo.system("test"), "create", Instant.now());
         return new JournalEntry(ChangeType.CREATED, event, object(key, Map.of(), data));
     }
+
+    /** The entry that gives such an object other data. */
+    public static JournalEntry update(ResourceKey key, String data) {
+        ObjectNode patch = Json.object();
+        patch.putObject("data").put("k", data);
+        ObjectEvent event = new ObjectEvent(
+                List.of(new DomainEvent.Updated("")), patch, UserInfo.system("test"), "update", Instant.now());
+        return new JournalEntry(ChangeType.UPDATED, event, object(key, Map.of(), data));
+    }
 }
