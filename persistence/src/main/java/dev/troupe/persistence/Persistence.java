@@ -10,6 +10,7 @@ import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.feed.FeedPeers;
 import dev.troupe.persistence.feed.JournalFeed;
 import dev.troupe.persistence.feed.RevisionListener;
+import dev.troupe.persistence.history.BackupSource;
 import dev.troupe.persistence.history.CompactionTimer;
 import dev.troupe.persistence.history.JournalHistory;
 import dev.troupe.persistence.history.ObjectStories;
@@ -166,6 +167,11 @@ public final class Persistence implements Extension {
     /** The cluster's history in the journal. */
     public ClusterHistory history() {
         return history;
+    }
+
+    /** For scheduled backups. */
+    public BackupSource backupSource() {
+        return history.backupSource();
     }
 
     /** Whether the database answers; blocks at most for the connect timeout. For readiness checks. */

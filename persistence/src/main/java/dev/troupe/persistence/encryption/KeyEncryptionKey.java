@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.crypto.KDF;
@@ -36,7 +37,7 @@ public final class KeyEncryptionKey {
     }
 
     /** Derives a key from the private key in a file; each purpose has its own. */
-    static SecretKey derive(Path file, String purpose) throws IOException {
+    public static SecretKey derive(Path file, String purpose) throws IOException {
         String base64 = TextFile.read(file)
                 .lines()
                 .map(String::strip)
@@ -83,6 +84,24 @@ public final class KeyEncryptionKey {
                         e);
             }
         }
+    }
+
+    /**
+     * Decrypts the keys of a backup, as {@link #restore} takes them in another cluster.
+     *
+     * @throws IOException if one is encrypted with another key than this
+     */
+    public Map<String, byte[]> export(Map<String, byte[]> wrapped) throws IOException {
+        Map<String, byte[]> exported = new LinkedHashMap<>();
+        for (Map.Entry<String, byte[]> entry : wrapped.entrySet()) {
+            try {
+                exported.put(
+                        entry.getKey(), unwrap(entry.getKey(), entry.getValue()).getEncoded());
+            } catch (GeneralSecurityException e) {
+                throw new IOException("cannot decrypt the key " + entry.getKey() + " of the backup's Secrets", e);
+            }
+        }
+        return exported;
     }
 
     byte[] wrap(String id, SecretKey dataKey) {

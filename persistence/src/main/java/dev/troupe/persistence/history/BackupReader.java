@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads a backup line by line, and verifies at the end that it is complete. */
 final class BackupReader implements AutoCloseable {
     private final BufferedReader reader;
-    private final MessageDigest digest = BackupWriter.digest();
+    private final MessageDigest digest = BackupLines.digest();
+    private final long after;
     private final long head;
     private final long compacted;
     private final Map<String, byte[]> keys = new LinkedHashMap<>();
@@ -31,12 +32,17 @@ final class BackupReader implements AutoCloseable {
      * @throws IOException if it is no backup, or one of another version
      */
     BackupReader(InputStream source) throws IOException {
+        this(source, BackupFormat.NAME);
+    }
+
+    /** @param format the expected one */
+    BackupReader(InputStream source, String format) throws IOException {
         this.reader = new BufferedReader(new InputStreamReader(new GZIPInputStream(source), StandardCharsets.UTF_8));
         JsonNode first = parse(next());
-        if (!Json.text(first, "format").equals(BackupFormat.NAME)
-                || first.path("version").asInt() != BackupFormat.VERSION) {
+        if (!Json.text(first, "format").equals(format) || first.path("version").asInt() != BackupFormat.VERSION) {
             throw new IOException("not a backup that this version of Troupe can read");
         }
+        this.after = first.path("after").asLong();
         this.head = first.path("head").asLong();
         this.compacted = first.path("compacted").asLong();
         for (Map.Entry<String, JsonNode> key : first.path(BackupFormat.KEYS).properties()) {
@@ -47,6 +53,11 @@ final class BackupReader implements AutoCloseable {
     /** The keys of Secrets, as they are in the database. */
     Map<String, byte[]> keys() {
         return keys;
+    }
+
+    /** The revision after which its rows begin; 0 for a whole backup. */
+    long after() {
+        return after;
     }
 
     /** The newest revision in it. */

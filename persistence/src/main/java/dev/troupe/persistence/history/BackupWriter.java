@@ -10,15 +10,13 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.zip.GZIPOutputStream;
+import java.util.Map;
 
 /** Writes every row of a snapshot of the journal. */
 final class BackupWriter {
@@ -28,54 +26,45 @@ final class BackupWriter {
 
     private static final String KEYS = "SELECT id, wrapped FROM troupe_secret_key ORDER BY created, id";
 
-    private final OutputStream out;
-    private final MessageDigest digest;
-    private long rows;
-
-    private BackupWriter(OutputStream out) {
-        this.out = out;
-        this.digest = digest();
-    }
-
-    static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance(BackupFormat.DIGEST);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
+    private BackupWriter() {}
 
     /** Writes the backup; the target stays open. */
     static void write(Snapshot snapshot, OutputStream target, Instant now) throws SQLException, IOException {
-        GZIPOutputStream zipped = new GZIPOutputStream(target);
-        BackupWriter writer = new BackupWriter(zipped);
-        ObjectNode first = Json.object()
-                .put("format", BackupFormat.NAME)
-                .put("version", BackupFormat.VERSION)
-                .put("at", now.toString())
-                .put("head", snapshot.extent().head())
-                .put("compacted", snapshot.extent().compacted());
-        ObjectNode keys = Json.object();
+        rows(snapshot, 0, new BackupLines(target, first(snapshot, now)));
+    }
+
+    /** Writes only the rows after a revision. */
+    static void writeChanges(Snapshot snapshot, long after, OutputStream target, Instant now)
+            throws SQLException, IOException {
+        ObjectNode first =
+                first(snapshot, now).put("format", BackupFormat.CHANGES).put("after", after);
+        rows(snapshot, after, new BackupLines(target, first));
+    }
+
+    private static ObjectNode first(Snapshot snapshot, Instant now) throws SQLException {
+        Map<String, byte[]> keys = new LinkedHashMap<>();
         snapshot.read(KEYS, List.of(), row -> keys.put(row.getString(1), row.getBytes(2)));
-        if (!keys.isEmpty()) {
-            first.set(BackupFormat.KEYS, keys);
-        }
-        writer.line(first);
+        return BackupLines.first(now, snapshot.extent(), keys);
+    }
+
+    private static void rows(Snapshot snapshot, long after, BackupLines lines) throws SQLException, IOException {
         try {
-            long[] last = {0};
+            long[] last = {after};
             Parts.read(limit -> snapshot.read(ROWS, List.of(last[0], limit), row -> {
                 last[0] = row.getLong("ordering");
-                writer.row(row);
+                try {
+                    lines.row(line(row));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
             }));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        String sum = HexFormat.of().formatHex(writer.digest.digest());
-        writer.line(Json.object().put("rows", writer.rows).put("sha256", sum));
-        zipped.finish();
+        lines.finish();
     }
 
-    private void row(ResultSet row) throws SQLException {
+    private static ObjectNode line(ResultSet row) throws SQLException {
         ObjectNode line = Json.object()
                 .put("ordering", row.getLong("ordering"))
                 .put("id", row.getString("persistence_id"))
@@ -102,19 +91,6 @@ final class BackupWriter {
         } catch (CharacterCodingException binary) {
             line.put("base64", Base64.getEncoder().encodeToString(payload));
         }
-        rows++;
-        try {
-            line(line);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void line(ObjectNode line) throws IOException {
-        byte[] bytes = Json.write(line);
-        digest.update(bytes);
-        digest.update((byte) '\n');
-        out.write(bytes);
-        out.write('\n');
+        return line;
     }
 }

@@ -250,6 +250,14 @@ public final class JournalHistory implements ClusterHistory {
         }
     }
 
+    /** For scheduled backups. */
+    public BackupSource backupSource() {
+        return new BackupSource(() -> {
+            replicas.catchUp();
+            return reader.snapshot();
+        });
+    }
+
     /** Converts the rows of Secrets, from the next start of this node on. */
     public SecretSweeper sweeper() {
         return new SecretSweeper(this::sweep);

@@ -71,11 +71,17 @@ public final class Restoration {
      * @param keys the keys of the backup's Secrets in clear text; empty if the cluster's CA is the same
      * @param force replace the content of the database
      * @param moment restores the cluster as it was then; null for the newest state
+     * @param known a revision that clients may have seen, if it is higher than those of the backup and of the database
      */
     public record Options(
             Map<String, byte[]> keys,
             boolean force,
-            @Nullable PointInTime moment) {}
+            @Nullable PointInTime moment,
+            long known) {
+        public Options(Map<String, byte[]> keys, boolean force, @Nullable PointInTime moment) {
+            this(keys, force, moment, 0);
+        }
+    }
 
     /**
      * Restores into the configured database; starts and stops the embedded one.
@@ -169,8 +175,7 @@ public final class Restoration {
         }
     }
 
-    private static Restored restore(
-            Database database, PersistenceSettings settings, InputStream backup, Options options)
+    static Restored restore(Database database, PersistenceSettings settings, InputStream backup, Options options)
             throws IOException, SQLException {
         try (BackupReader reader = new BackupReader(backup);
                 Connection connection = database.patient()) {
@@ -193,7 +198,7 @@ public final class Restoration {
             long head = selected.revision();
             execute(connection, "SELECT troupe_find_live_objects()");
             execute(connection, "ALTER TABLE event_journal ENABLE TRIGGER keep_live_objects");
-            long begins = (Math.max(reader.head(), present) / ERA + 1) * ERA;
+            long begins = (Math.max(Math.max(reader.head(), present), options.known()) / ERA + 1) * ERA;
             mark(connection, head, begins);
             execute(
                     connection,

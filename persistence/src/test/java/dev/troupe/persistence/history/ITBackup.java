@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.support.Recorder;
@@ -21,6 +24,7 @@ import dev.troupe.protocol.history.PointInTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +33,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +98,46 @@ class ITBackup {
             assertThat(node.put(map("a"), "more").revision()).isEqualTo(ERA + 2);
             assertThat(differences(node)).isEmpty();
         }
+    }
+
+    @Test
+    void aBackupWithItsChangesPassesATrial(@TempDir Path folder) throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "k".repeat(64));
+        UnaryOperator<Config> withKey = config ->
+                config.withValue("troupe.persistence.secrets-key-file", ConfigValueFactory.fromAnyRef(key.toString()));
+        List<Path> files = List.of(folder.resolve("full"), folder.resolve("first"), folder.resolve("second"));
+        try (TestNode node = new TestNode(withKey.apply(TestSystem.local(from)));
+                OutputStream full = Files.newOutputStream(files.get(0));
+                OutputStream first = Files.newOutputStream(files.get(1));
+                OutputStream second = Files.newOutputStream(files.get(2))) {
+            BackupSource source = node.persistence().backupSource();
+            write(node);
+            source.writeAll(full, Instant.now());
+            node.put(new ResourceKey("secrets", "default", "old"), "5");
+            source.writeChanges(3, first, Instant.now());
+            node.persistence().history().rotateSecretKey();
+            node.persistence().history().compact(5);
+            node.put(new ResourceKey("secrets", "default", "new"), "6");
+            node.put(map("b"), "again");
+            assertThat(source.writeChanges(4, second, Instant.now())).isEmpty();
+            assertThat(source.writeChanges(5, second, Instant.now())).hasValue(7);
+        }
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
+        assertThatThrownBy(() -> BackupFiles.join(List.of(files.get(0), files.get(2)), joined, Instant.now()))
+                .hasMessage("the changes between the revisions 4 and 5 are missing");
+        assertThatThrownBy(() -> restore(to, Files.readAllBytes(files.get(1)), false))
+                .hasMessageStartingWith("not a backup");
+
+        assertThat(BackupFiles.join(files, joined, Instant.now())).hasSize(2);
+        TrialRestoration.Result trial = TrialRestoration.run(
+                PersistenceSettings.from(withKey.apply(TestSystem.local(to))),
+                new ByteArrayInputStream(joined.toByteArray()),
+                new Restoration.Options(Map.of(), false, null, 2 * ERA),
+                error -> {});
+
+        assertThat(trial.restored()).isEqualTo(new Restoration.Restored(7, 7, 3 * ERA, List.of()));
+        assertThat(trial.verification().objects()).isEqualTo(4);
+        assertThat(trial.verification().differences()).isZero();
     }
 
     @Test

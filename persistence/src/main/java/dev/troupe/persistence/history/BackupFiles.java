@@ -1,0 +1,87 @@
+package dev.troupe.persistence.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.persistence.journal.EntryCodec;
+import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.StoredObject;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Works on backups without a database. */
+public final class BackupFiles {
+    private BackupFiles() {}
+
+    /**
+     * Writes one backup from a whole one and the changes after it.
+     *
+     * @param files the whole backup, and then changes in the order of their revisions; they may overlap
+     * @return the keys of its Secrets, as they are in the database
+     * @throws IOException if a file is damaged, or changes are missing
+     */
+    public static Map<String, byte[]> join(List<Path> files, OutputStream target, Instant at) throws IOException {
+        Map<String, byte[]> keys = new LinkedHashMap<>();
+        long compacted = 0;
+        long head = 0;
+        for (int i = 0; i < files.size(); i++) {
+            try (BackupReader reader = open(files, i)) {
+                if (reader.after() > head) {
+                    throw new IOException(
+                            "the changes between the revisions " + head + " and " + reader.after() + " are missing");
+                }
+                compacted = i == 0 ? reader.compacted() : compacted;
+                head = Math.max(head, reader.head());
+                keys.putAll(reader.keys());
+            }
+        }
+        BackupLines lines = new BackupLines(target, BackupLines.first(at, new JournalRange(compacted, head), keys));
+        long last = 0;
+        for (int i = 0; i < files.size(); i++) {
+            try (BackupReader reader = open(files, i)) {
+                for (JsonNode row = reader.row(); row != null; row = reader.row()) {
+                    if (row.path("ordering").asLong() > last) {
+                        last = row.path("ordering").asLong();
+                        lines.row(row);
+                    }
+                }
+            }
+        }
+        lines.finish();
+        return keys;
+    }
+
+    /** The newest state of an object in a backup. Not for Secrets. */
+    public static Optional<StoredObject> find(Path backup, ResourceKey key) throws IOException {
+        JsonNode newest = null;
+        try (BackupReader reader = open(List.of(backup), 0)) {
+            for (JsonNode row = reader.row(); row != null; row = reader.row()) {
+                newest = Json.text(row, "id").equals(key.path()) ? row : newest;
+            }
+        }
+        return Optional.ofNullable(newest)
+                .map(row -> EntryCodec.decode(BackupReader.payload(row), Json.text(row, "manifest")))
+                .filter(JournalEntry::exists)
+                .map(JournalEntry::object);
+    }
+
+    private static BackupReader open(List<Path> files, int index) throws IOException {
+        InputStream file = new BufferedInputStream(Files.newInputStream(files.get(index)));
+        try {
+            return new BackupReader(file, index == 0 ? BackupFormat.NAME : BackupFormat.CHANGES);
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+}
