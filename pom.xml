@@ -39,6 +39,7 @@
     <module>storage-actor</module>
     <module>vxlan-net</module>
     <module>add-ons</module>
+    <module>backup</module>
     <module>cluster</module>
     <module>server</module>
     <module>cli</module>
@@ -64,6 +65,8 @@
     <prometheus.version>1.10.0</prometheus.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <aws.version>2.59.7</aws.version>
+    <jagged.version>1.0.0</jagged.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <errorprone.version>2.54.0</errorprone.version>
@@ -254,6 +257,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>vxlan-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>backup</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -123,3 +123,21 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The control nodes elect leaders often. If they are slow or far apart, raise troupe.timeout-scale.
+- name: troupe-backups
+  rules:
+  - alert: BackupFails
+    expr: troupe_backup_failing == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The backups of the kind {{ $labels.kind }} fail on {{ $labels.instance }}. troupe status shows the cause.
+  - alert: BackupIsOld
+    expr: time() - troupe_backup_last_success_timestamp_seconds{kind!="changes"} > 2 * 86400
+    labels: {severity: warning}
+    annotations:
+      summary: The newest backup of the kind {{ $labels.kind }} is {{ $value | humanizeDuration }} old.
+  - alert: ChangesAreNotShipped
+    expr: time() - max(max_over_time(troupe_backup_last_success_timestamp_seconds{kind="changes"}[1d])) > 300
+    labels: {severity: critical}
+    annotations:
+      summary: A disaster would cost the writes of the last {{ $value | humanizeDuration }}.

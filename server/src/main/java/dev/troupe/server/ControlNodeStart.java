@@ -6,6 +6,7 @@ import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.Tokens;
+import dev.troupe.backup.BackupSettings;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.membership.ApiVirtualIp;
@@ -67,6 +68,7 @@ final class ControlNodeStart {
     private final String sharedAddress;
 
     private final NodeJoinSetup joining;
+    private final BackupSettings backups;
     private final ControlCertificates certificates;
 
     /** For a start that fails. */
@@ -94,6 +96,7 @@ final class ControlNodeStart {
         this.sharedAddress = config.getString("troupe.cluster.shared-address");
         ApiVirtualIp.clear(sharedAddress);
         this.joining = NodeJoinSetup.of(config, node);
+        this.backups = BackupSettings.from(config);
         this.certificates = ControlCertificates.of(config, node, joining, database, clock);
     }
 
@@ -142,7 +145,9 @@ final class ControlNodeStart {
                 return null;
             });
             system = ActorSystem.create(
-                    Behaviors.empty(), "troupe", Failover.configure(NodeLeaseSetup.withRole(config)));
+                    Behaviors.empty(),
+                    "troupe",
+                    Failover.configure(BackupSetup.withRole(NodeLeaseSetup.withRole(config), backups)));
             createdSystem = system;
         }
         StartStep.await(files);
@@ -244,8 +249,9 @@ final class ControlNodeStart {
         return api;
     }
 
-    /** Renews the certificates, competes for the shared address, and applies the add-ons. */
-    private void keepRunning(ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api) {
+    /** Renews the certificates, competes for the shared address, applies the add-ons, and makes backups. */
+    private void keepRunning(ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api)
+            throws IOException {
         certificates.keep(system, layer.feed());
         ApiVirtualIp.start(
                 system,
@@ -259,6 +265,7 @@ final class ControlNodeStart {
                 AddOns.clients(server, member.certificates().pki().authority(), clock);
         new AddOns(node.manifests(), node.name(), clients, layer.controllers().events(), clock)
                 .start(system.getWhenTerminated());
+        BackupSetup.start(system, backups, layer);
     }
 
     private void reportReady(ChangeFeed feed, NodeAgentHandle agent) {

@@ -55,7 +55,8 @@ class ArchitectureTest {
             Map.entry("vxlan", "controller host"),
             Map.entry("cluster", "authentication persistence service"),
             Map.entry("addons", "pki"),
-            Map.entry("server", "addons apiserver certificates cluster node scheduler storage vxlan workload"),
+            Map.entry("backup", "persistence"),
+            Map.entry("server", "addons apiserver backup certificates cluster node scheduler storage vxlan workload"),
             Map.entry("cli", "server kubectl"));
 
     private static final Pattern API_PACKAGE = Pattern.compile("dev\\.troupe\\.(api(\\.\\w+)?)(\\..+)?");
@@ -90,6 +91,7 @@ class ArchitectureTest {
             "RotatingFile",
             // Files that each start of a node or a pod writes again, and temporary ones.
             "AtomicWriter",
+            "Download",
             "ImageArchive",
             "ImageArchiveNormalizer",
             "LocalDisk",
@@ -97,6 +99,7 @@ class ArchitectureTest {
             "PlainJars",
             "PodFolders",
             "ReadyFile",
+            "Spool",
             "WatchdogList");
 
     @Test

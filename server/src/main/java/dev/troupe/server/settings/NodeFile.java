@@ -46,7 +46,8 @@ public final class NodeFile {
                 parse(file, warnings).withFallback(ConfigFactory.load()).resolve());
     }
 
-    private static Config parse(Path file, Consumer<String> warnings) {
+    /** Only what the file itself says, without defaults. */
+    public static Config parse(Path file, Consumer<String> warnings) {
         if (!Files.exists(file)) {
             return ConfigFactory.empty();
         }

@@ -1,0 +1,196 @@
+package dev.troupe.backup;
+
+import dev.troupe.api.Failures;
+import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.backup.store.Store;
+import dev.troupe.protocol.history.PointInTime;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The encrypted backups of one cluster in a place. Other clusters have other folders there. */
+public final class Archive implements AutoCloseable {
+    private final BackupPlace place;
+    private final Store store;
+    private final BackupKey key;
+    private final String folder;
+
+    /** Writes the content of a file, and returns the file's name below the cluster's folder; empty to discard it. */
+    @FunctionalInterface
+    private interface Content {
+        Optional<String> writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Writes rows, and returns what they are; empty if there are none. */
+    @FunctionalInterface
+    interface Rows {
+        Optional<BackupFile> writeTo(OutputStream out) throws IOException;
+    }
+
+    public Archive(BackupPlace place, BackupKey key) {
+        this.place = place;
+        this.store = place.open();
+        this.key = key;
+        this.folder = key.cluster() + '/';
+    }
+
+    /** The full backups, sorted by time. */
+    List<BackupFile> fulls() throws IOException {
+        return list(BackupFile.FULL, "");
+    }
+
+    /**
+     * As {@link #fulls}, but not empty.
+     *
+     * @throws IOException if there is none, with the likely reason
+     */
+    public List<BackupFile> existingFulls() throws IOException {
+        List<BackupFile> fulls = fulls();
+        if (fulls.isEmpty()) {
+            List<String> others = store.list("", "").stream()
+                    .filter(name -> name.matches("[0-9a-f]{16}") && !name.equals(key.cluster()))
+                    .toList();
+            throw new IOException(place + " has no backup of the cluster " + key.cluster()
+                    + (others.isEmpty()
+                            ? ""
+                            : ", to which this key belongs. The backups there need the key of "
+                                    + String.join(" or ", others)));
+        }
+        return fulls;
+    }
+
+    /** The changes from a time on, sorted by time. */
+    List<BackupFile> changes(Instant from) throws IOException {
+        return list(BackupFile.CHANGES, BackupFile.before(from));
+    }
+
+    /** @param moment null for the newest state */
+    public Chain chain(@Nullable PointInTime moment) throws IOException {
+        List<BackupFile> fulls = existingFulls();
+        return Chain.to(moment, fulls, changes((moment == null ? fulls.getLast() : fulls.getFirst()).time()));
+    }
+
+    private List<BackupFile> list(String kind, String after) throws IOException {
+        return store.list(folder + kind, after).stream()
+                .flatMap(name -> BackupFile.parse(name).stream())
+                .filter(file -> file.path().startsWith(kind))
+                .toList();
+    }
+
+    /** @param spool a folder on this machine for the file while it is written */
+    Optional<BackupFile> add(Spool spool, Rows rows) throws IOException {
+        List<BackupFile> added = new ArrayList<>();
+        put(spool, out -> {
+            Optional<BackupFile> file = rows.writeTo(out);
+            file.ifPresent(added::add);
+            return file.map(BackupFile::path);
+        });
+        return added.stream().findFirst();
+    }
+
+    /** The small file comes first, so a place that takes no writes costs no reading of the journal. */
+    BackupFile addFull(Spool spool, Instant time, ClusterFiles files, Rows rows) throws IOException {
+        put(spool, out -> {
+            out.write(files.encode());
+            return Optional.of(BackupFile.clusterPath(time));
+        });
+        try {
+            return add(spool, rows).orElseThrow();
+        } catch (IOException | RuntimeException e) {
+            // An upload may succeed although its answer is lost.
+            try (Closeable cleanUp = () -> deleteIfUnused(time)) {
+                assert cleanUp != null;
+                throw e;
+            }
+        }
+    }
+
+    private void deleteIfUnused(Instant time) throws IOException {
+        if (fulls().stream().noneMatch(full -> full.time().equals(time))) {
+            store.delete(folder + BackupFile.clusterPath(time));
+        }
+    }
+
+    private void put(Spool spool, Content content) throws IOException {
+        Path draft = spool.newFile();
+        try {
+            Optional<String> name;
+            try (OutputStream file = spool.write(draft);
+                    OutputStream encrypted = key.encrypt(file)) {
+                name = content.writeTo(encrypted);
+            }
+            if (name.isPresent()) {
+                store.put(folder + name.get(), draft);
+            }
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** The CA and the configuration at the time of a full backup. */
+    ClusterFiles clusterFiles(BackupFile full) throws IOException {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        read(BackupFile.clusterPath(full.time()), content);
+        return ClusterFiles.decode(content.toByteArray());
+    }
+
+    /** Decrypts a file. */
+    void read(String path, OutputStream target) throws IOException {
+        try (InputStream source = store.open(folder + path)) {
+            try (InputStream plain = key.decrypt(new BufferedInputStream(source))) {
+                copy(plain, target);
+            } catch (IOException | RuntimeException e) {
+                throw new IOException(
+                        "cannot decrypt " + folder + path + " in " + place + ", which is cut off or damaged: "
+                                + Failures.text(e),
+                        e);
+            }
+        }
+    }
+
+    /** Not {@code transferTo}: between channels it swallows an error of the source, and reads on. */
+    private static void copy(InputStream source, OutputStream target) throws IOException {
+        byte[] buffer = new byte[1 << 16];
+        for (int length = source.read(buffer); length >= 0; length = source.read(buffer)) {
+            target.write(buffer, 0, length);
+        }
+    }
+
+    /** Deletes what the states from a time on do not need. An interrupted run leaves complete chains. */
+    void expire(Instant from) throws IOException {
+        List<BackupFile> old =
+                fulls().stream().filter(full -> !full.time().isAfter(from)).toList();
+        if (old.isEmpty()) {
+            return;
+        }
+        for (BackupFile full : old.subList(0, old.size() - 1)) {
+            store.delete(folder + full.path());
+            store.delete(folder + BackupFile.clusterPath(full.time()));
+        }
+        for (BackupFile changes : list(BackupFile.CHANGES, "")) {
+            if (changes.time().isBefore(old.getLast().time())) {
+                store.delete(folder + changes.path());
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return place.toString();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

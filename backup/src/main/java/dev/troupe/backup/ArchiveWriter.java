@@ -1,0 +1,184 @@
+package dev.troupe.backup;
+
+import dev.troupe.persistence.history.BackupSource;
+import dev.troupe.persistence.journal.Continuity;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Keeps an archive current: with full backups when they are due, and with the changes between them. One thread may do each. */
+final class ArchiveWriter {
+    /** How far the clocks of two control nodes may differ without a needless full backup. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
+
+    /** How often the shipped files are listed; a day can have twenty thousand. */
+    private static final Duration CHECK_EVERY = Duration.ofMinutes(5);
+
+    private final Archive archive;
+    private final BackupSource journal;
+    private final Spool spool;
+    private final BackupSettings settings;
+    private final InstantSource clock;
+    private final AtomicReference<Instant> latest = new AtomicReference<>(Instant.EPOCH);
+    private final Lock fullBackup = new ReentrantLock();
+
+    /** The archive has the journal up to this revision; 0 while that is not known. */
+    private volatile long shipped;
+
+    private volatile boolean expiryDue = true;
+    private volatile boolean superseded;
+    private Instant nextCheck = Instant.MIN;
+
+    ArchiveWriter(Archive archive, BackupSource journal, Spool spool, BackupSettings settings, InstantSource clock) {
+        this.archive = archive;
+        this.journal = journal;
+        this.spool = spool;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /**
+     * Makes a full backup if one is due, and then deletes old ones.
+     *
+     * @param head the journal's newest revision
+     * @return the time of the newest full backup
+     */
+    Instant backUpIfDue(long head) throws IOException {
+        BackupFile newest;
+        try {
+            newest = newestOrNew(head);
+        } catch (IOException e) {
+            // A full place may only need room.
+            try (Closeable freeing = this::expire) {
+                assert freeing != null;
+                throw e;
+            }
+        }
+        expire();
+        return newest.time();
+    }
+
+    private BackupFile newestOrNew(long head) throws IOException {
+        fullBackup.lock();
+        try {
+            BackupFile newest = newestFull(head).orElse(null);
+            return newest == null || isDue(newest) || hasLostChanges(newest) ? backUp() : newest;
+        } finally {
+            fullBackup.unlock();
+        }
+    }
+
+    private void expire() throws IOException {
+        if (expiryDue && !superseded) {
+            archive.expire(clock.instant().minus(settings.retention()));
+            expiryDue = false;
+        }
+    }
+
+    /** Somebody has deleted files, or they went to another disk while a share was not mounted. */
+    private boolean hasLostChanges(BackupFile full) throws IOException {
+        long expected = shipped;
+        if (expected <= full.head() || clock.instant().isBefore(nextCheck)) {
+            return false;
+        }
+        boolean lost =
+                Chain.from(full, archive.changes(full.time()), null).end().head() < expected;
+        if (!lost) {
+            nextCheck = clock.instant().plus(CHECK_EVERY);
+        }
+        return lost;
+    }
+
+    private boolean isDue(BackupFile newest) {
+        return !clock.instant().isBefore(newest.time().plus(settings.interval()));
+    }
+
+    /**
+     * The newest one of the journal's era.
+     *
+     * @throws IOException if the archive has a later era: a recovery must not take this journal instead
+     */
+    private Optional<BackupFile> newestFull(long head) throws IOException {
+        long era = head / Continuity.ERA;
+        List<BackupFile> fulls = archive.fulls();
+        superseded = fulls.stream().anyMatch(full -> full.era() > era);
+        if (superseded) {
+            throw new IOException(archive + " has backups of a cluster that was restored from this one. If this cluster"
+                    + " is the one that counts, name another place, or move those backups away");
+        }
+        fulls.forEach(full -> notBefore(full.time()));
+        return fulls.reversed().stream().filter(full -> full.era() == era).findFirst();
+    }
+
+    private BackupFile backUp() throws IOException {
+        fullBackup.lock();
+        try {
+            Instant begin = now();
+            BackupFile full = archive.addFull(
+                    spool,
+                    begin,
+                    ClusterFiles.read(settings.node()),
+                    out -> Optional.of(new BackupFile(begin, 0, journal.writeAll(out, begin))));
+            expiryDue = true;
+            return full;
+        } finally {
+            fullBackup.unlock();
+        }
+    }
+
+    /**
+     * Ships all new changes, or a full backup if the archive has nothing that they continue.
+     *
+     * @param head the journal's newest revision, as far as this node knows
+     */
+    void ship(long head) throws IOException {
+        if (shipped == 0 || superseded) {
+            shipped = resume(head);
+        }
+        long after = shipped;
+        if (after > 0 && after >= head) {
+            return;
+        }
+        Optional<BackupFile> changes = after == 0
+                ? Optional.empty()
+                : archive.add(
+                        spool,
+                        out -> journal.writeChanges(after, out, clock.instant()).stream()
+                                .mapToObj(newest -> new BackupFile(now(), after, newest))
+                                .findFirst());
+        shipped = changes.isPresent() ? changes.get().head() : backUp().head();
+    }
+
+    /** Where an earlier run has stopped; 0 if this journal does not continue it. */
+    private long resume(long head) throws IOException {
+        BackupFile full = newestFull(head).orElse(null);
+        if (full == null) {
+            return 0;
+        }
+        Chain chain = Chain.from(full, archive.changes(full.time()), null);
+        BackupFile end = chain.end();
+        notBefore(end.time());
+        return chain.gap().isEmpty()
+                        && journal.continuesFrom(end.head(), end.time().plus(CLOCK_SKEW))
+                ? end.head()
+                : 0;
+    }
+
+    /** The time for a name. It never goes back, because names give the order of the files. */
+    private Instant now() {
+        Instant time = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        return latest.updateAndGet(before -> time.isAfter(before) ? time : before.plusMillis(1));
+    }
+
+    private void notBefore(Instant time) {
+        latest.updateAndGet(before -> time.isAfter(before) ? time : before);
+    }
+}

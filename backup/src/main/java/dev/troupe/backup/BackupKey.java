@@ -1,0 +1,107 @@
+package dev.troupe.backup;
+
+import com.exceptionfactory.jagged.RecipientStanzaReader;
+import com.exceptionfactory.jagged.RecipientStanzaWriter;
+import com.exceptionfactory.jagged.bech32.Bech32;
+import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
+import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
+import com.exceptionfactory.jagged.x25519.X25519KeyFactory;
+import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
+import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
+import dev.troupe.api.Failures;
+import dev.troupe.api.codec.TextFile;
+import dev.troupe.persistence.encryption.KeyEncryptionKey;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The key of a cluster's backups: an identity of the program age, which can decrypt them too. */
+public final class BackupKey {
+    private static final String PREFIX = "AGE-SECRET-KEY-";
+    private static final int ID_BYTES = 8;
+
+    private final String identity;
+    private final String recipient;
+    private final RecipientStanzaReader reader;
+    private final RecipientStanzaWriter writer;
+
+    private BackupKey(String identity) throws GeneralSecurityException {
+        this.identity = identity;
+        this.reader = X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(identity);
+        this.recipient = new X25519KeyFactory()
+                .translateKey(new SecretKeySpec(identity.getBytes(StandardCharsets.US_ASCII), "X25519"))
+                .toString();
+        this.writer = X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient);
+    }
+
+    /** Derives it from the key of the cluster's CA, which every control node has. */
+    public static BackupKey ofCluster(Path pki) throws IOException {
+        byte[] secret =
+                KeyEncryptionKey.derive(pki.resolve("ca.key"), "troupe backups").getEncoded();
+        try {
+            return new BackupKey(Bech32.getEncoder().encode(PREFIX, secret).toString());
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot derive the key of backups: " + Failures.text(e), e);
+        }
+    }
+
+    /** Reads what {@link #text} has given. */
+    public static BackupKey read(Path file) throws IOException {
+        String line = TextFile.read(file)
+                .lines()
+                .map(String::strip)
+                .filter(each -> each.startsWith(PREFIX))
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        file + " has no line that begins with " + PREFIX + "; troupe backup key prints such a file"));
+        try {
+            return new BackupKey(line);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("the key in " + file + " is incomplete or has a typing error", e);
+        }
+    }
+
+    /** The content of a key file. */
+    public String text() {
+        return "# The key of the backups of the Troupe cluster " + cluster() + '\n' + identity + '\n';
+    }
+
+    /** Names the cluster's folder in a place. It does not reveal the key. */
+    public String cluster() {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(recipient.getBytes(StandardCharsets.US_ASCII));
+            return HexFormat.of().formatHex(hash, 0, ID_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The result is complete when it is closed. */
+    OutputStream encrypt(OutputStream target) throws IOException {
+        try {
+            return Channels.newOutputStream(new StandardEncryptingChannelFactory()
+                    .newEncryptingChannel(Channels.newChannel(target), List.of(writer)));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot encrypt: " + Failures.text(e), e);
+        }
+    }
+
+    /** Reading fails if the source is cut off or was changed. */
+    InputStream decrypt(InputStream source) throws IOException {
+        try {
+            return Channels.newInputStream(new StandardDecryptingChannelFactory()
+                    .newDecryptingChannel(Channels.newChannel(source), List.of(reader)));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("it is damaged, or encrypted with another key: " + Failures.text(e), e);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.troupe.backup;
+
+import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.persistence.history.BackupSource;
+import dev.troupe.protocol.controller.Controller;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the backups of a control node. */
+public final class Backups {
+    /** The role in the gossip cluster of the control nodes that have a place. One of them ships. */
+    public static final String ROLE = "backup-place";
+
+    private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
+
+    /** A node that starts has more urgent work. */
+    private static final Duration FIRST_LOCAL = Duration.ofMinutes(5);
+
+    private final BackupSettings settings;
+    private final BackupSource journal;
+    private final Controller.Context context;
+    private final Spool spool;
+
+    public Backups(BackupSettings settings, BackupSource journal, Controller.Context context) throws IOException {
+        this.settings = settings;
+        this.journal = journal;
+        this.context = context;
+        this.spool = new Spool(settings.node().data().resolve("backup-spool"));
+    }
+
+    /** Keeps full backups on this node's disk until {@code end} completes, and withdraws the reports of those that are off. */
+    public void keepLocal(CompletionStage<?> end) {
+        String node = settings.node().name();
+        if (settings.place().isEmpty()) {
+            BackupTask.withdraw(context, BackupReport.FULL, node);
+            BackupTask.withdraw(context, BackupReport.CHANGES, node);
+        }
+        if (!settings.local()) {
+            BackupTask.withdraw(context, BackupReport.LOCAL + '.' + node, node);
+            return;
+        }
+        Path folder = settings.node().backups();
+        BackupTask.Attempt attempt = () -> {
+            DurableFiles.createDirectories(folder);
+            try (Archive archive = new Archive(
+                    BackupPlace.of(folder), BackupKey.ofCluster(settings.node().pki()))) {
+                return writer(archive).backUpIfDue(context.feed().head());
+            }
+        };
+        Runnable stop = new BackupTask(BackupReport.LOCAL, node, folder.toString(), attempt, context)
+                .start(atMostTheInterval(FIRST_LOCAL), atMostTheInterval(LOOK_EVERY));
+        end.whenComplete((_, _) -> stop.run());
+    }
+
+    /** Ships to the place while the actor lives. */
+    public Behavior<Object> shipping() {
+        return Behaviors.setup(_ -> {
+            BackupPlace place = settings.place().orElseThrow();
+            Shipment shipment = new Shipment(place);
+            Duration look = atMostTheInterval(LOOK_EVERY);
+            List<Runnable> stops = List.of(
+                    task(BackupReport.CHANGES, place, shipment::ship).start(Duration.ZERO, settings.shipEvery()),
+                    task(BackupReport.FULL, place, shipment::backUpIfDue).start(settings.shipEvery(), look));
+            Runnable stop = () -> stops.forEach(Runnable::run);
+            return Behaviors.receive(Object.class)
+                    .onSignal(PostStop.class, _ -> stopped(stop))
+                    .onSignal(PreRestart.class, _ -> stopped(stop))
+                    .build();
+        });
+    }
+
+    private static Behavior<Object> stopped(Runnable stop) {
+        stop.run();
+        return Behaviors.same();
+    }
+
+    private BackupTask task(String kind, BackupPlace place, BackupTask.Attempt attempt) {
+        return new BackupTask(kind, settings.node().name(), place.toString(), attempt, context);
+    }
+
+    private ArchiveWriter writer(Archive archive) {
+        return new ArchiveWriter(archive, journal, spool, settings, context.clock());
+    }
+
+    private Duration atMostTheInterval(Duration time) {
+        return Collections.min(List.of(time, settings.interval()));
+    }
+
+    /** Opens the place at its first use, because the S3 client is too slow to load for an actor's thread. */
+    private final class Shipment {
+        private final BackupPlace place;
+        private @Nullable ArchiveWriter writer;
+
+        Shipment(BackupPlace place) {
+            this.place = place;
+        }
+
+        private synchronized ArchiveWriter open() throws IOException {
+            if (writer == null) {
+                writer = writer(
+                        new Archive(place, BackupKey.ofCluster(settings.node().pki())));
+            }
+            return writer;
+        }
+
+        Instant ship() throws IOException {
+            Instant begin = context.clock().instant();
+            open().ship(context.feed().head());
+            return begin;
+        }
+
+        Instant backUpIfDue() throws IOException {
+            return open().backUpIfDue(context.feed().head());
+        }
+    }
+}

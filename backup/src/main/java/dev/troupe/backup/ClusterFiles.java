@@ -1,0 +1,137 @@
+package dev.troupe.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.host.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a new machine needs besides the journal to be the same cluster: the CA, and a control node's configuration. */
+public final class ClusterFiles {
+    public static final String NODE_CONF = "node.conf";
+
+    /** The key that encrypts the keys of Secrets, if that is not the CA's. */
+    public static final String SECRETS_KEY = "pki/secrets.key";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterFiles.class);
+    private static final String FORMAT = "troupe-cluster";
+    private static final String CA_KEY = "pki/ca.key";
+    private static final String CA = "pki/ca.crt";
+    private static final long MAX_BYTES = 8 << 20;
+
+    /** A new machine gets its own. */
+    private static final Set<String> OF_ONE_NODE = Set.of("admin.conf", "first-tokens.json");
+
+    /** By their paths below the folder of the configuration. */
+    private final SortedMap<String, byte[]> files;
+
+    private ClusterFiles(SortedMap<String, byte[]> files) {
+        this.files = files;
+    }
+
+    /** Reads those of this node. A local cluster has only the keys, because {@code troupe up} writes its configuration. */
+    static ClusterFiles read(BackupSettings.Node node) throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        files.put(CA, Files.readAllBytes(node.pki().resolve("ca.crt")));
+        files.put(CA_KEY, Files.readAllBytes(node.pki().resolve("ca.key")));
+        byte[] secretsKey = Files.readAllBytes(node.secretsKey());
+        if (!Arrays.equals(secretsKey, files.get(CA_KEY))) {
+            files.put(SECRETS_KEY, secretsKey);
+        }
+        Path folder = node.pki().resolveSibling("");
+        if (Files.exists(folder.resolve(NODE_CONF))) {
+            files.put(NODE_CONF, Files.readAllBytes(folder.resolve(NODE_CONF)));
+            addConfiguration(folder, node, files);
+        }
+        return new ClusterFiles(files);
+    }
+
+    private static void addConfiguration(Path folder, BackupSettings.Node node, Map<String, byte[]> files)
+            throws IOException {
+        Files.walkFileTree(folder.resolve("."), new SimpleFileVisitor<>() {
+            private long room = MAX_BYTES;
+
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return List.of(node.pki(), node.data()).contains(directory.normalize())
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                String name = folder.relativize(file.normalize()).toString();
+                if (!Files.isRegularFile(file) || OF_ONE_NODE.contains(name)) {
+                    return FileVisitResult.CONTINUE;
+                }
+                if (Files.size(file) > room) {
+                    LOG.warn("backups leave out {}: they take at most {} MiB from {}", name, MAX_BYTES >> 20, folder);
+                } else {
+                    room -= Files.size(file);
+                    files.put(name, Files.readAllBytes(file));
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    byte[] encode() {
+        ObjectNode document = Json.object().put("format", FORMAT).put("version", 1);
+        files.forEach(document.putObject("files")::put);
+        return Json.write(document);
+    }
+
+    static ClusterFiles decode(byte[] content) throws IOException {
+        JsonNode document = Json.read(content);
+        if (!Json.text(document, "format").equals(FORMAT)
+                || document.path("version").asInt() != 1) {
+            throw new IOException("not a backup that this version of Troupe can read");
+        }
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> file : document.path("files").properties()) {
+            if (file.getKey().startsWith("/")
+                    || Path.of(file.getKey()).normalize().startsWith("..")) {
+                throw new IOException("the backup names a file outside the configuration: " + file.getKey());
+            }
+            files.put(file.getKey(), file.getValue().binaryValue());
+        }
+        return new ClusterFiles(files);
+    }
+
+    public boolean has(String name) {
+        return files.containsKey(name);
+    }
+
+    /** Where the key that encrypts the keys of Secrets is after {@link #writeTo}. */
+    public Path secretsKey(Path folder) {
+        return folder.resolve(has(SECRETS_KEY) ? SECRETS_KEY : CA_KEY);
+    }
+
+    /** Writes the files that the folder does not have yet, except the named ones. */
+    public void writeTo(Path folder, Set<String> except) throws IOException {
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            Path path = folder.resolve(file.getKey());
+            if (!except.contains(file.getKey()) && !Files.exists(path)) {
+                DurableFiles.createDirectories(Objects.requireNonNull(path.getParent()));
+                DurableFiles.write(
+                        path,
+                        file.getKey().equals(CA) ? DurableFiles.Access.READABLE : DurableFiles.Access.PRIVATE,
+                        file.getValue());
+            }
+        }
+    }
+}

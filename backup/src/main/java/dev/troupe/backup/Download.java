@@ -1,0 +1,147 @@
+package dev.troupe.backup;
+
+import dev.troupe.api.Failures;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.persistence.encryption.KeyEncryptionKey;
+import dev.troupe.persistence.history.BackupFiles;
+import dev.troupe.protocol.history.PointInTime;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** A backup from an archive, decrypted in a private temporary folder until it is closed. */
+public final class Download implements AutoCloseable {
+    private static final int AT_A_TIME = 8;
+    private static final int REPORT_EVERY = 500;
+
+    private final Archive archive;
+    private final @Nullable PointInTime moment;
+    private final Chain chain;
+    private final Path folder;
+    private final ClusterFiles files;
+    private final Thread cleanUp;
+
+    /**
+     * The journal.
+     *
+     * @param file a backup as {@code troupe backup} writes it
+     * @param keys the keys of its Secrets in clear text
+     * @param known the highest revision in the archive
+     */
+    public record Journal(Path file, Map<String, byte[]> keys, long known) {}
+
+    /**
+     * Fetches the cluster's files.
+     *
+     * @param moment the backup is to contain this; null for the newest state
+     */
+    public Download(Archive archive, @Nullable PointInTime moment) throws IOException {
+        this.archive = archive;
+        this.moment = moment;
+        this.chain = archive.chain(moment);
+        this.files = archive.clusterFiles(chain.files().getFirst());
+        this.folder = Files.createTempDirectory("troupe-backup");
+        this.cleanUp = new Thread(this::delete);
+        Runtime.getRuntime().addShutdownHook(cleanUp);
+        files.writeTo(configuration(), Set.of());
+    }
+
+    public ClusterFiles files() {
+        return files;
+    }
+
+    /** The folder with these files. */
+    public Path configuration() {
+        return folder.resolve("configuration");
+    }
+
+    /**
+     * Fetches the journal.
+     *
+     * @throws IOException if a file that it needs is damaged or missing
+     */
+    public Journal journal(Consumer<String> progress) throws IOException {
+        if (chain.gap().isPresent()) {
+            throw new IOException(
+                    "the changes between the revisions " + chain.end().head() + " and "
+                            + chain.gap().get().after() + " are missing in " + archive + ". --at "
+                            + chain.end().head() + " takes the state before them, of "
+                            + chain.end().time());
+        }
+        progress.accept("reading the full backup of " + chain.files().getFirst().time() + " and "
+                + (chain.files().size() - 1) + " files with changes from " + archive);
+        if (!chain.reaches(moment)) {
+            progress.accept("the backups end at " + chain.end().time() + ", and have no later write");
+        }
+        List<Path> parts = fetch(chain.files(), progress);
+        Path joined = folder.resolve("journal.backup");
+        Map<String, byte[]> wrapped;
+        try (OutputStream out = Files.newOutputStream(joined)) {
+            wrapped = BackupFiles.join(parts, out, chain.end().time());
+        }
+        for (Path part : parts) {
+            Files.delete(part);
+        }
+        long known = archive.fulls().stream().mapToLong(BackupFile::head).max().orElse(0);
+        Map<String, byte[]> keys =
+                KeyEncryptionKey.read(files.secretsKey(configuration())).export(wrapped);
+        return new Journal(joined, keys, known);
+    }
+
+    private List<Path> fetch(List<BackupFile> all, Consumer<String> progress) throws IOException {
+        List<Path> fetched = new ArrayList<>();
+        try {
+            IntStream.range(0, all.size())
+                    .boxed()
+                    .gather(Gatherers.mapConcurrent(AT_A_TIME, index -> fetch(all, index)))
+                    .forEach(file -> {
+                        fetched.add(file);
+                        if (fetched.size() % REPORT_EVERY == 0) {
+                            progress.accept(fetched.size() + " of " + all.size() + " files");
+                        }
+                    });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return fetched;
+    }
+
+    private Path fetch(List<BackupFile> all, int index) {
+        Path file = folder.resolve(index + ".gz");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            archive.read(all.get(index).path(), out);
+            return file;
+        } catch (IOException e) {
+            String advice = index == 0
+                    ? "If it stays so, move it away, so that the full backup before it counts"
+                    : "--at " + all.get(index - 1).head() + " takes the state before it";
+            throw new UncheckedIOException(new IOException(Failures.text(e) + ". " + advice));
+        }
+    }
+
+    private void delete() {
+        try {
+            FileTrees.delete(folder);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Download.class)
+                    .warn("cannot delete {}, which has the cluster's keys: {}", folder, Failures.text(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        delete();
+        Runtime.getRuntime().removeShutdownHook(cleanUp);
+    }
+}

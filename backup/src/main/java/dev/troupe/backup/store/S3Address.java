@@ -1,0 +1,51 @@
+package dev.troupe.backup.store;
+
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A folder in a bucket.
+ *
+ * @param prefix empty, or it ends with a slash
+ * @param endpoint empty for Amazon's
+ */
+record S3Address(String bucket, String prefix, String region, Optional<URI> endpoint) {
+    private static final Pattern FORM = Pattern.compile("s3://([A-Za-z0-9._-]+)(?:/([^?]*))?(?:\\?(.*))?");
+
+    /** Errors do not repeat the text, in which a user may have put a key. */
+    static S3Address parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "a bucket must be written as s3://BUCKET/PREFIX?region=REGION&endpoint=URL");
+        }
+        String region = "us-east-1";
+        Optional<URI> endpoint = Optional.empty();
+        for (String option :
+                parts.group(3) == null ? new String[0] : parts.group(3).split("&", -1)) {
+            String[] pair = option.split("=", 2);
+            String value = pair.length < 2 ? "" : URLDecoder.decode(pair[1], StandardCharsets.UTF_8);
+            if (pair[0].equals("region") && value.matches("[A-Za-z0-9_-]+")) {
+                region = value;
+            } else if (pair[0].equals("endpoint") && value.matches("https?://[^@\\s]+")) {
+                endpoint = Optional.of(URI.create(value));
+            } else {
+                throw new IllegalArgumentException("the bucket's option \"" + pair[0]
+                        + "\" is unknown or has a wrong value: use region=NAME and endpoint=https://HOST:PORT");
+            }
+        }
+        String path = Objects.requireNonNullElse(parts.group(2), "").replaceAll("^/+|/+$", "");
+        return new S3Address(parts.group(1), path.isEmpty() ? "" : path + '/', region, endpoint);
+    }
+
+    @Override
+    public String toString() {
+        return "s3://" + bucket + '/' + prefix
+                + endpoint.map(url -> " at " + url).orElse("");
+    }
+}

@@ -1,0 +1,28 @@
+package dev.troupe.backup.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Files by their names, which have slashes between folders. Each call blocks; each error names the place and the cause. */
+public interface Store extends AutoCloseable {
+    /**
+     * The files and folders directly in a folder, sorted, without the folder's name.
+     *
+     * @param folder empty for the top
+     * @param after only names that sort after this text
+     */
+    List<String> list(String folder, String after) throws IOException;
+
+    /** Creates or replaces a file durably. Readers never see a part of it. */
+    void put(String name, Path content) throws IOException;
+
+    InputStream open(String name) throws IOException;
+
+    /** Does nothing if there is no such file. */
+    void delete(String name) throws IOException;
+
+    @Override
+    void close();
+}

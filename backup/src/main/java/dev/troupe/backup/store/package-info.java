@@ -1,0 +1,5 @@
+/** The places for backups: folders and S3 buckets. */
+@NullMarked
+package dev.troupe.backup.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,392 @@
+package dev.troupe.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Json;
+import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.history.BackupSource;
+import dev.troupe.persistence.journal.Continuity;
+import dev.troupe.persistence.journal.Snapshot;
+import dev.troupe.pki.Pki;
+import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.testkit.ManualClock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ships a journal in PostgreSQL to folders and to an S3 server, and reads it back. */
+@SuppressWarnings("NullAway.Init") // JUnit sets the folders
+class ITArchive {
+    private static final Duration SHIP = Duration.ofSeconds(4);
+
+    @TempDir
+    static Path shared;
+
+    private static EmbeddedPostgres postgres;
+    private static Database database;
+
+    @TempDir
+    Path folder;
+
+    private final ManualClock clock = new ManualClock();
+    private Path pki;
+    private Path files;
+    private BackupPlace place;
+    private long head;
+
+    @BeforeAll
+    static void startDatabase() throws Exception {
+        Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxr-xr-x"));
+        PersistenceSettings settings = PersistenceSettings.from(ConfigFactory.parseMap(Map.of(
+                        "directory", shared.resolve("database").toString(),
+                        "binaries", shared.resolve("programs").toString()))
+                .atPath("troupe.persistence.embedded")
+                .withFallback(ConfigFactory.load()));
+        postgres = EmbeddedPostgres.start(settings.embedded());
+        database = new Database(postgres::address, settings.connectTimeout(), settings.connections());
+        database.migrate(settings.startTimeout());
+    }
+
+    @AfterAll
+    static void stopDatabase() throws IOException {
+        database.close();
+        postgres.stop();
+    }
+
+    @BeforeEach
+    void reset() throws Exception {
+        execute("TRUNCATE event_journal CASCADE; UPDATE troupe_history SET compacted = 0");
+        pki = folder.resolve("etc/pki");
+        Pki.open(Files.createDirectories(pki), List.of(), List.of(), clock.instant());
+        place = BackupPlace.of(Files.createDirectory(folder.resolve("place")));
+        files = folder.resolve("place").resolve(BackupKey.ofCluster(pki).cluster());
+        write(3);
+    }
+
+    private static void execute(String sql) throws SQLException {
+        try (Connection connection = database.dedicated();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private void write(int rows) throws SQLException {
+        execute("""
+            INSERT INTO event_journal (ordering, persistence_id, sequence_number, deleted, writer, write_timestamp,
+                                       event_ser_id, event_ser_manifest, event_payload)
+            SELECT n, 'actor', n, false, 'test', %d, 4, '', convert_to('confidential ' || md5(n::text), 'UTF8')
+              FROM generate_series(%d, %d) n""".formatted(clock.millis(), head + 1, head + rows));
+        head += rows;
+    }
+
+    private Archive archive() throws IOException {
+        return new Archive(place, BackupKey.ofCluster(pki));
+    }
+
+    private ArchiveWriter writer() throws IOException {
+        BackupSettings.Node node = new BackupSettings.Node("a", folder.resolve("data"), pki, pki.resolve("ca.key"));
+        return new ArchiveWriter(
+                archive(),
+                new BackupSource(() -> Snapshot.open(database, RowCipher.NONE)),
+                new Spool(folder.resolve("spool")),
+                new BackupSettings(Optional.of(place), SHIP, Duration.ofDays(1), Duration.ofDays(2), true, node),
+                clock);
+    }
+
+    private void writeAndShip(ArchiveWriter writer, int rows) throws Exception {
+        clock.advance(SHIP);
+        write(rows);
+        writer.ship(head);
+    }
+
+    /** The revisions in the restored backup. */
+    private List<Long> restored(@Nullable PointInTime moment) throws IOException {
+        try (Archive archive = archive();
+                Download download = new Download(archive, moment);
+                InputStream backup = new GZIPInputStream(
+                        Files.newInputStream(download.journal(_ -> {}).file()))) {
+            return new String(backup.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(Json::read)
+                    .filter(line -> line.has("ordering"))
+                    .map(line -> line.path("ordering").asLong())
+                    .toList();
+        }
+    }
+
+    private void assertComplete() throws IOException {
+        assertThat(restored(null))
+                .isEqualTo(LongStream.rangeClosed(1, head).boxed().toList());
+    }
+
+    private List<Long> fulls() throws IOException {
+        return archive().fulls().stream().map(BackupFile::head).toList();
+    }
+
+    private Path changes(int index) throws IOException {
+        return files.resolve(archive().changes(Instant.EPOCH).get(index).path());
+    }
+
+    @Test
+    void anotherNodeContinuesWhereOneHasStopped() throws Exception {
+        ArchiveWriter first = writer();
+        first.ship(head);
+        writeAndShip(first, 2);
+        first.ship(head);
+        writeAndShip(writer(), 2);
+        writeAndShip(first, 1);
+
+        assertComplete();
+        assertThat(fulls()).containsExactly(3L);
+        assertThat(archive().changes(Instant.EPOCH)).hasSize(3);
+        assertThat(restored(new PointInTime.Revision(4))).hasSize(5);
+        assertThat(Files.readString(changes(0), StandardCharsets.ISO_8859_1)).startsWith("age-encryption.org/v1");
+    }
+
+    @Test
+    void aJournalThatDoesNotContinueGetsAFullBackup() throws Exception {
+        ArchiveWriter writer = writer();
+        writer.ship(head);
+        write(2);
+        execute("UPDATE troupe_history SET compacted = 4");
+        writeAndShip(writer, 1);
+        assertThat(fulls()).as("after a compaction").containsExactly(3L, 6L);
+
+        writeAndShip(writer, 2);
+        execute("DELETE FROM event_journal WHERE ordering > 6");
+        head = 6;
+        clock.advance(Duration.ofMinutes(1));
+        writeAndShip(writer(), 3);
+        assertThat(fulls()).as("after the database went back").containsExactly(3L, 6L, 9L);
+
+        head = Continuity.ERA;
+        writeAndShip(writer, 1);
+        assertThat(fulls()).as("in a new era").endsWith(9L, Continuity.ERA + 1);
+    }
+
+    @Test
+    void theRetentionKeepsEachOfItsMoments() throws Exception {
+        ArchiveWriter writer = writer();
+        Files.writeString(Files.createDirectories(files.resolve("full")).resolve("notes.txt"), "mine");
+        for (int day = 0; day < 5; day++) {
+            writer.backUpIfDue(head);
+            writer.ship(head);
+            writeAndShip(writer, 10);
+            writer.backUpIfDue(head);
+            clock.advance(Duration.ofDays(1));
+        }
+
+        assertThat(fulls()).containsExactly(23L, 33L, 43L);
+        assertThat(archive().changes(Instant.EPOCH))
+                .extracting(BackupFile::head)
+                .containsExactly(33L, 43L, 53L);
+        assertThat(files.resolve("full/notes.txt")).exists();
+        assertComplete();
+    }
+
+    @Test
+    void aFormerControlNodeLeavesTheBackupsOfTheRestoredClusterAlone() throws Exception {
+        ArchiveWriter former = writer();
+        former.ship(head);
+        head = Continuity.ERA;
+        writeAndShip(writer(), 1);
+        clock.advance(Duration.ofDays(9));
+
+        for (ThrowingCallable attempt :
+                List.<ThrowingCallable>of(() -> former.backUpIfDue(3), () -> former.ship(4), () -> writer().ship(4))) {
+            assertThatThrownBy(attempt).hasMessageContaining("a cluster that was restored from this one");
+        }
+        assertThat(fulls()).containsExactly(3L, Continuity.ERA + 1);
+    }
+
+    @Test
+    void changesThatVanishAreReplacedByAFullBackup() throws Exception {
+        ArchiveWriter writer = writer();
+        writer.ship(head);
+        writeAndShip(writer, 1);
+        writer.backUpIfDue(head);
+        assertThat(fulls()).containsExactly(3L);
+
+        Files.delete(changes(0));
+        clock.advance(Duration.ofMinutes(5));
+        writer.backUpIfDue(head);
+        writeAndShip(writer, 1);
+        assertComplete();
+    }
+
+    @Test
+    void oldBackupsExpireWhileNewOnesFail() throws Exception {
+        writer().ship(head);
+        clock.advance(Duration.ofDays(1));
+        write(1);
+        writer().backUpIfDue(head);
+        clock.advance(Duration.ofDays(5));
+        ArchiveWriter failing = writer();
+        execute("ALTER TABLE troupe_secret_key RENAME TO away");
+        try {
+            assertThatThrownBy(() -> failing.backUpIfDue(head)).hasMessageStartingWith("cannot read the journal");
+        } finally {
+            execute("ALTER TABLE away RENAME TO troupe_secret_key");
+        }
+
+        assertThat(fulls()).containsExactly(4L);
+        assertThat(files.resolve("cluster").toFile().list()).hasSize(1);
+        List<String> said = new ArrayList<>();
+        try (Download download = new Download(archive(), new PointInTime.Time(clock.instant()))) {
+            download.journal(said::add);
+        }
+        assertThat(said).anyMatch(line -> line.startsWith("the backups end at "));
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.MINUTES)
+    void damagedAndMissingFilesAreNamed() throws Exception {
+        ArchiveWriter writer = writer();
+        writer.ship(head);
+        writeAndShip(writer, 1);
+        writeAndShip(writer, 5000);
+        writeAndShip(writer, 1);
+        Path file = changes(1);
+        byte[] whole = Files.readAllBytes(file);
+        byte[] changed = whole.clone();
+        changed[whole.length / 2] ^= 1;
+        int header = new String(whole, StandardCharsets.ISO_8859_1).indexOf("\n--- ") + 49 + 16;
+        List<byte[]> damaged = new ArrayList<>(List.of(changed, "<html>".getBytes(StandardCharsets.UTF_8)));
+        for (int length : List.of(0, 30, header, header + 65_552, whole.length - 1)) {
+            damaged.add(Arrays.copyOf(whole, length));
+        }
+
+        for (byte[] content : damaged) {
+            Files.write(file, content);
+            assertThatThrownBy(() -> restored(null), "%d bytes", content.length)
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(file.getFileName() + " in " + place + ", which is cut off or damaged")
+                    .hasMessageEndingWith("--at 4 takes the state before it");
+        }
+        Files.delete(file);
+        assertThatThrownBy(() -> restored(null))
+                .hasMessageStartingWith("the changes between the revisions 4 and 5004 are missing");
+        assertThat(restored(new PointInTime.Revision(4))).hasSize(4);
+
+        writeAndShip(writer(), 1);
+        assertComplete();
+    }
+
+    @Test
+    void onlyTheRightKeyFindsTheBackups() throws Exception {
+        writer().ship(head);
+        BackupKey own = BackupKey.ofCluster(pki);
+        Path saved =
+                Files.writeString(folder.resolve("key"), own.text().replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        assertThat(new Archive(place, BackupKey.read(saved)).existingFulls()).hasSize(1);
+
+        Files.writeString(saved, own.text().strip().substring(0, own.text().length() - 3));
+        assertThatThrownBy(() -> BackupKey.read(saved)).hasMessageEndingWith("is incomplete or has a typing error");
+        Path other = Files.createDirectory(folder.resolve("other"));
+        Pki.open(other, List.of(), List.of(), clock.instant());
+        assertThatThrownBy(() -> new Download(new Archive(place, BackupKey.ofCluster(other)), null))
+                .hasMessageEndingWith("The backups there need the key of " + own.cluster());
+    }
+
+    @Test
+    void theConfigurationComesBackWithoutWhatBelongsToOneNode() throws Exception {
+        for (String name : List.of("node.conf", "admin.conf", "manifests/a.yaml")) {
+            Path file = pki.resolveSibling(name);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, name);
+        }
+        writer().ship(head);
+
+        try (Download download = new Download(archive(), null);
+                Stream<Path> all = Files.walk(download.configuration())) {
+            assertThat(all.filter(Files::isRegularFile)
+                            .map(file ->
+                                    download.configuration().relativize(file).toString()))
+                    .containsExactlyInAnyOrder("node.conf", "manifests/a.yaml", "pki/ca.crt", "pki/ca.key");
+        }
+    }
+
+    @Test
+    void aBackupDoesNotFillTheDisk() throws IOException {
+        Spool spool = new Spool(folder.resolve("spool"), Long.MAX_VALUE / 2);
+        try (OutputStream out = spool.write(spool.newFile())) {
+            assertThatThrownBy(() -> out.write(new byte[9 << 20])).hasMessageContaining("MiB for the database");
+        }
+    }
+
+    @Test
+    void aFolderThatIsAwayIsNotCreated() throws Exception {
+        ArchiveWriter writer = writer();
+        writer.ship(head);
+        Path away = Files.move(folder.resolve("place"), folder.resolve("away"));
+        assertThatThrownBy(() -> writeAndShip(writer, 1)).hasMessage("the folder " + place + " does not exist");
+
+        Files.move(away, folder.resolve("place"));
+        writeAndShip(writer, 1);
+        assertComplete();
+    }
+
+    @Test
+    void aBucketLosesNothingWhileItIsAwayOrRefuses() throws Exception {
+        try (S3Server server = new S3Server(folder)) {
+            place = server.place("none");
+            assertThatThrownBy(() -> writer().ship(head)).hasMessageContaining("404 NoSuchBucket");
+            place = server.place("bucket");
+            ArchiveWriter writer = writer();
+            writer.ship(head);
+            writeAndShip(writer, 2);
+
+            server.useSecret("wrong");
+            assertThatThrownBy(() -> writeAndShip(writer, 2))
+                    .hasMessageStartingWith("cannot write to s3://bucket/some/prefix/ at http://127.0.0.1:")
+                    .hasMessageContaining("403");
+            server.useSecret("secret");
+            server.close();
+            assertThatThrownBy(() -> writeAndShip(writer, 2)).hasMessageContaining("Connection refused");
+            server.start();
+            writeAndShip(writer, 2);
+            writeAndShip(writer(), 2);
+            assertComplete();
+            assertThat(fulls()).containsExactly(3L);
+
+            for (int day = 0; day < 3; day++) {
+                clock.advance(Duration.ofDays(1));
+                writer.backUpIfDue(head);
+            }
+            assertThat(fulls()).containsExactly(13L, 13L, 13L);
+            assertThat(archive().changes(Instant.EPOCH)).isEmpty();
+        }
+    }
+}
