@@ -66,7 +66,7 @@ class ITMachines {
     }
 
     @Test
-    void machinesFormAClusterThatSurvivesARebootAndAPowerCut() throws IOException {
+    void machinesFormAClusterThatSurvivesARebootAPowerCutAndADisaster() throws IOException {
         Machine first = machines.machine(1);
         Machine second = machines.machine(2);
         String said = first.run(Machine.TROUPE, "init", "--apiserver-advertise-address=" + first.address());
@@ -95,6 +95,11 @@ class ITMachines {
         awaitNodes(first, admin, "m1", "m2");
         runsPods(first, admin, "m1", "m2");
         showsKubeletPaths(first);
+
+        DisasterRunbook runbook = new DisasterRunbook(first);
+        runbook.setUp();
+        runbook.losesTheControlNode();
+        runbook.goesBackInTime();
     }
 
     /** Programs on the host find the node's folders. */
@@ -235,7 +240,7 @@ class ITMachines {
     }
 
     /** Repeats the command while the API's node is still starting. */
-    private static String awaitOk(Machine machine, String kubeconfig, String... arguments) {
+    static String awaitOk(Machine machine, String kubeconfig, String... arguments) {
         return await(String.join(" ", arguments))
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(500))

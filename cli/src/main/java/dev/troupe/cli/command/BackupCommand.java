@@ -10,23 +10,38 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code troupe backup}. */
-@Command(name = "backup", description = "Writes a copy of the cluster's whole journal to a file.")
+@Command(
+        name = "backup",
+        description =
+                "Writes a copy of the cluster's whole journal to a file, or looks at the backups that it makes by itself.",
+        subcommands = {BackupListCommand.class, BackupVerifyCommand.class, BackupKeyCommand.class})
 public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(
             paramLabel = "FILE",
+            arity = "0..1",
             description = "The file. FILE.keys, which decrypts its Secrets, is written beside it.")
-    private Path file = Path.of("troupe.backup");
+    private @Nullable Path file;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException {
+        if (file == null) {
+            throw new ParameterException(command.commandLine(), "Missing required parameter: 'FILE'");
+        }
         Path target = file.toAbsolutePath();
         Path keys = SecretKeysFile.of(target);
         write(cluster.credentials(), target, keys);

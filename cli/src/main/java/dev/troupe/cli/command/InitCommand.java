@@ -2,32 +2,50 @@ package dev.troupe.cli.command;
 
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.backup.Archive;
+import dev.troupe.backup.Download;
 import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
+import dev.troupe.cli.join.Resurrection;
 import dev.troupe.cli.join.ServerAddress;
 import dev.troupe.cli.join.TimeToLive;
 import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.cluster.join.JoiningSettings;
+import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code troupe init}. */
 @Command(
         name = "init",
-        description = "Makes this machine the first node of a new cluster.",
+        description = "Makes this machine the first node of a new cluster, or of one from a backup.",
         mixinStandardHelpOptions = true)
 public final class InitCommand implements Callable<Integer> {
+    private static final List<String> OF_THE_CLUSTER = List.of(
+            "--pod-network-cidr",
+            "--node-cidr-mask-size",
+            "--vxlan-id",
+            "--vxlan-port",
+            "--service-cidr",
+            "--control-plane-endpoint",
+            "--announce-endpoint");
+
     @Mixin
     private MachineOptions machine = new MachineOptions();
 
@@ -120,11 +138,70 @@ public final class InitCommand implements Callable<Integer> {
             description = "How long it is valid; 0 for ever (default: ${DEFAULT-VALUE}).")
     private String tokenLife = "24h0m0s";
 
+    @Option(
+            names = "--from-backup",
+            paramLabel = "PLACE",
+            description = "Brings back the cluster whose backups are in this folder or bucket, after all its control"
+                    + " nodes are gone for good.")
+    private @Nullable String backup;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "With --from-backup: the state at this time.")
+    private @Nullable String at;
+
+    @Mixin
+    private PlaceOptions place = new PlaceOptions();
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    /** Writes the node's files, and tells the user. */
+    @FunctionalInterface
+    private interface Writing {
+        void run() throws IOException, SQLException;
+    }
+
     @Override
-    public Integer call() throws IOException {
-        Initialization.Options options = options();
-        Initialization initialization = new Initialization(options);
-        List<Path> files = initialization.files();
+    public Integer call() throws IOException, SQLException {
+        if (backup != null) {
+            refuse(OF_THE_CLUSTER, "cannot be used with --from-backup, which takes it from the backup");
+            return fromBackup(backup);
+        }
+        refuse(List.of("--at", "--backup-key", "--s3-credentials"), "needs --from-backup");
+        Initialization.Options options = options(Optional.empty());
+        return checked(options, () -> say(options.machine(), new Initialization(options).run(Instant.now())));
+    }
+
+    private void refuse(List<String> options, String why) {
+        for (String option : options) {
+            if (command.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new IllegalArgumentException(option + ' ' + why);
+            }
+        }
+    }
+
+    private int fromBackup(String name) throws IOException, SQLException {
+        PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
+        Path data = machine.layout().data();
+        if (Path.of(name).toAbsolutePath().normalize().startsWith(data)) {
+            throw new IllegalArgumentException("move the backups out of " + data
+                    + " first: init needs this folder empty, and troupe reset deletes it");
+        }
+        try (Archive archive = place.open(name, Optional.empty());
+                Download download = new Download(archive, moment)) {
+            Resurrection cluster = new Resurrection(download);
+            Initialization.Options options = options(Optional.of(cluster.network()));
+            return checked(options, () -> {
+                say(options.machine(), cluster.run(options, moment, System.out::println));
+                System.out.printf(
+                        "%n%s%nMake sure that the former control nodes stay off, and delete them: kubectl delete node"
+                                + " NAME%n",
+                        cluster.adviceOnWorkers(options));
+            });
+        }
+    }
+
+    private int checked(Initialization.Options options, Writing writing) throws IOException, SQLException {
+        List<Path> files = new Initialization(options).files();
         if (!machine.passes(options.machine(), files)) {
             return 1;
         }
@@ -133,11 +210,12 @@ public final class InitCommand implements Callable<Integer> {
             files.forEach(file -> System.out.println("[dryrun] Would write " + file));
             return 0;
         }
-        say(options.machine(), initialization.run(Instant.now()));
+        writing.run();
         return 0;
     }
 
-    private Initialization.Options options() throws IOException {
+    /** @param restored the common settings of a cluster from a backup */
+    private Initialization.Options options(Optional<JoiningSettings> restored) throws IOException {
         List<String> roles =
                 machine.roles().isEmpty() ? List.of(JoinRequest.CONTROL, JoinRequest.WORKER) : machine.roles();
         if (!database.equals("embedded") && !database.startsWith("jdbc:postgresql:")) {
@@ -150,12 +228,18 @@ public final class InitCommand implements Callable<Integer> {
         Path passwordFile = databasePasswordFile;
         return new Initialization.Options(
                 machine.machine(roles),
-                ClusterCidr.parse(podCidr, nodePrefix),
-                serviceCidr(),
-                overlay(),
-                Optional.ofNullable(endpoint).map(ServerAddress::parse),
-                announceEndpoint,
-                certificateNames,
+                restored.map(JoiningSettings::podRange).orElseGet(() -> ClusterCidr.parse(podCidr, nodePrefix)),
+                restored.map(JoiningSettings::serviceCidr).orElseGet(this::serviceCidr),
+                restored.map(JoiningSettings::overlay).orElseGet(this::overlay),
+                restored.map(JoiningSettings::endpoint)
+                        .filter(text -> !text.isEmpty())
+                        .or(() -> Optional.ofNullable(endpoint))
+                        .map(ServerAddress::parse),
+                restored.map(JoiningSettings::announced).orElse(announceEndpoint),
+                Stream.concat(
+                                restored.stream().flatMap(all -> all.certificateNames().stream()),
+                                certificateNames.stream())
+                        .toList(),
                 new NodeSettings.Database(
                         database,
                         databaseUser,

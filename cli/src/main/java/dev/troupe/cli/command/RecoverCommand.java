@@ -63,10 +63,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     "this machine is no control node. For a local cluster, name the survivor:"
                             + " troupe recover NODE");
         }
-        new Reset(layout).running().ifPresent(pid -> {
-            throw new IllegalStateException("the node runs (process " + pid
-                    + "); stop it first, which leaves its pods running: systemctl stop troupe");
-        });
+        new Reset(layout).requireStopped();
         recover(layout.nodeConf());
         if (!dryRun) {
             System.out.println("""

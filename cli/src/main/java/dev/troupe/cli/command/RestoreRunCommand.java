@@ -1,21 +1,14 @@
 package dev.troupe.cli.command;
 
-import com.typesafe.config.Config;
+import dev.troupe.cli.backup.NodeRestoration;
 import dev.troupe.cli.history.SecretKeysFile;
-import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.history.Restoration;
-import dev.troupe.persistence.replication.ReplicationSettings;
-import dev.troupe.persistence.replication.SurvivorRecovery;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.server.settings.NodeFile;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -49,31 +42,14 @@ public final class RestoreRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
-        Config config = NodeFile.settings(configuration);
-        PersistenceSettings settings = PersistenceSettings.from(config);
+        NodeRestoration node = new NodeRestoration(NodeFile.settings(configuration), System.out::println);
         PointInTime moment = at == null ? null : PointInTime.parse(at, Instant.now());
-        List<String> others = SurvivorRecovery.requireOthersStopped(settings, ReplicationSettings.from(config));
-        Restoration.Restored restored;
         if (copy != null && moment != null) {
-            restored = Restoration.rewind(settings, moment, copy);
+            node.rewind(moment, copy);
+            System.out.println("the journal before this is in " + copy + "; troupe restore --force brings it back");
         } else {
             Map<String, byte[]> secretKeys = keys == null ? Map.of() : SecretKeysFile.read(keys);
-            try (InputStream backup = new BufferedInputStream(Files.newInputStream(file))) {
-                restored = Restoration.run(settings, backup, new Restoration.Options(secretKeys, force, moment));
-            }
-        }
-        System.out.println("restored " + restored.rows() + " rows up to revision " + restored.head()
-                + "; the cluster continues from revision " + restored.begins());
-        if (!restored.erased().isEmpty()) {
-            System.out.println("not restored: " + String.join(", ", restored.erased())
-                    + ". When a Secret is deleted, its content is removed from history");
-        }
-        if (!others.isEmpty()) {
-            System.out.println("this node is the only control node now. Before " + String.join(" and ", others)
-                    + " start again, run troupe reset there, and join them anew");
-        }
-        if (copy != null) {
-            System.out.println("the journal before this is in " + copy + "; troupe restore --force brings it back");
+            node.restore(file, new Restoration.Options(secretKeys, force, moment));
         }
         return 0;
     }

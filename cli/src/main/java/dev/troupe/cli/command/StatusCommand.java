@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.backup.BackupReport;
+import dev.troupe.cli.backup.BackupStatus;
 import dev.troupe.cli.client.ClusterSearch;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.client.JournalStatus;
@@ -22,11 +24,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,12 +56,14 @@ public final class StatusCommand implements Callable<Integer> {
      * The JSON output.
      *
      * @param journal null unless it is replicated
+     * @param backups null if no node answers
      */
     record Status(
             List<NodeParts> nodes,
             Api api,
             Database database,
-            @Nullable JournalMembers journal) {}
+            @Nullable JournalMembers journal,
+            @Nullable Map<String, BackupReport> backups) {}
 
     /**
      * One node.
@@ -107,7 +113,13 @@ public final class StatusCommand implements Callable<Integer> {
         Api api = new Api(LocalCluster.server(state), kubeconfig.toString());
         List<URI> servers = answering(nodes.stream().map(NodeParts::node).toList(), parts);
         JournalMembers journal = JournalStatus.of(credentials, servers).orElse(null);
-        print(new Status(nodes, api, new Database(DatabaseAddress.withoutOptions(state.database())), journal));
+        Database database = new Database(DatabaseAddress.withoutOptions(state.database()));
+        print(new Status(
+                nodes,
+                api,
+                database,
+                journal,
+                BackupStatus.of(credentials, servers).orElse(null)));
         return nodes.stream().allMatch(NodeParts::isWell) ? 0 : NOT_RUNNING;
     }
 
@@ -165,6 +177,11 @@ public final class StatusCommand implements Callable<Integer> {
         if (status.journal() != null) {
             JournalStatus.lines(status.journal()).forEach(System.out::println);
         }
+        if (status.backups() != null && !status.backups().isEmpty()) {
+            Map<String, String> states = status.nodes().stream()
+                    .collect(Collectors.toMap(each -> each.node().name(), NodeParts::state));
+            BackupStatus.lines(status.backups(), states, Instant.now()).forEach(System.out::println);
+        }
         for (NodeParts each : status.nodes()) {
             NodeStatus node = each.node();
             System.out.printf(
@@ -219,6 +236,10 @@ public final class StatusCommand implements Callable<Integer> {
                 .orElse(List.of())
                 .forEach(System.out::println);
         NodeConditions nodes = NodeConditions.of(credentials, List.of(server));
+        BackupStatus.of(credentials, servers)
+                .map(reports -> BackupStatus.lines(reports, nodes.byName(), Instant.now()))
+                .orElse(List.of())
+                .forEach(System.out::println);
         nodes.byName().forEach((name, state) -> {
             String runtime = nodes.ociRuntimes().get(name);
             System.out.printf("%-9s %s%s%n", name, state, runtime == null ? "" : ", containers by " + runtime);

@@ -1,5 +1,7 @@
 package dev.troupe.cli.join;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
@@ -30,9 +32,23 @@ public final class Initialization {
     private static final String CLUSTER = "troupe";
 
     private final Options options;
+    private final int number;
+    private final Config inherited;
 
     public Initialization(Options options) {
+        this(options, 1, ConfigFactory.empty());
+    }
+
+    /**
+     * For a cluster from a backup.
+     *
+     * @param number of the node's part of the pod network
+     * @param inherited further settings for the node
+     */
+    Initialization(Options options, int number, Config inherited) {
         this.options = options;
+        this.number = number;
+        this.inherited = inherited;
     }
 
     /**
@@ -101,7 +117,7 @@ public final class Initialization {
         names.add(IpNetwork.parse(options.serviceCidr()).address(1).toString()); // of the Service kubernetes
         return new NodeSettings(
                 options.machine(),
-                options.podRange().subnet(1).toString(),
+                options.podRange().subnet(number).toString(),
                 new NodeCredentials.Network(
                         options.podRange().toString(),
                         options.podRange().nodePrefix(),
@@ -145,7 +161,7 @@ public final class Initialization {
                 .orElseGet(() -> new ServerAddress(
                         options.machine().address(), options.machine().apiPort()));
         Kubeconfig.write(layout.adminConf(), CLUSTER, server.uri("").toString(), pki);
-        SettingsFile.write(layout.nodeConf(), settings().settings());
+        SettingsFile.write(layout.nodeConf(), settings().settings(), inherited);
         return tokens(layout, server, PublicKeyHash.of(pki.authority().self().certificate()), now);
     }
 

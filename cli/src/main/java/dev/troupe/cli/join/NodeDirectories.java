@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 public record NodeDirectories(Path config, Path data, Path run) {
     /** The folder to which the embedded database's programs are unpacked; clusters on one machine share it. */
-    static final Path DATABASE_PROGRAMS = Path.of("/var/lib/troupe/postgresql");
+    public static final Path DATABASE_PROGRAMS = Path.of("/var/lib/troupe/postgresql");
 
     public NodeDirectories {
         config = config.toAbsolutePath().normalize();

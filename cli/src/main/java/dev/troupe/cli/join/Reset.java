@@ -63,6 +63,14 @@ public final class Reset {
         }
     }
 
+    /** @throws IllegalStateException if the node runs */
+    public void requireStopped() {
+        running().ifPresent(pid -> {
+            throw new IllegalStateException("the node runs (process " + pid
+                    + "); stop it first, which leaves its pods running: systemctl stop troupe");
+        });
+    }
+
     private boolean runs(Path process) {
         try {
             List<String> words =

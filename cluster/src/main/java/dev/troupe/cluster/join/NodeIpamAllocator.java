@@ -101,7 +101,7 @@ final class NodeIpamAllocator {
         }
     }
 
-    private static NodeCidrAllocations numbers(JsonNode configMap) {
+    static NodeCidrAllocations numbers(JsonNode configMap) {
         Map<String, String> data = new TreeMap<>();
         configMap
                 .path("data")

@@ -75,7 +75,7 @@ class ITMetrics {
         List<String> expressions = new ArrayList<>();
         new YAMLMapper()
                 .readTree(PrometheusServer.PUBLISHED.resolve("alerts.yml").toFile())
-                .at("/groups/0") // the next one is for a replicated journal: see ITHighAvailability
+                .at("/groups/0") // for the others see ITHighAvailability and DisasterRunbook
                 .findValuesAsText("expr", expressions);
         Json.read(Files.readAllBytes(PrometheusServer.PUBLISHED.resolve("dashboard.json")))
                 .findValuesAsText("expr", expressions);

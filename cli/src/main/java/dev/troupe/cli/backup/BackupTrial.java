@@ -1,0 +1,81 @@
+package dev.troupe.cli.backup;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Failures;
+import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.persistence.history.Restoration;
+import dev.troupe.persistence.history.TrialRestoration;
+import dev.troupe.protocol.history.VerificationError;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Restores a backup into a temporary embedded database, and replays it there. */
+public final class BackupTrial {
+    private BackupTrial() {}
+
+    /**
+     * @param secretsKey the key file of the backup's cluster; needed if the options have no keys
+     */
+    public static TrialRestoration.Result run(
+            Path backup, Restoration.Options options, Optional<Path> secretsKey, Consumer<VerificationError> each)
+            throws IOException, SQLException {
+        // The database's user must be able to enter it.
+        Path folder = Files.createTempDirectory("troupe-trial");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+        Thread cleanUp = new Thread(() -> remove(folder));
+        Runtime.getRuntime().addShutdownHook(cleanUp);
+        try (InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
+            Path key = secretsKey.isPresent() ? secretsKey.get() : randomKey(folder);
+            return TrialRestoration.run(settings(folder, key), source, options, each);
+        } finally {
+            remove(folder);
+            Runtime.getRuntime().removeShutdownHook(cleanUp);
+        }
+    }
+
+    private static PersistenceSettings settings(Path folder, Path key) {
+        Path programs = Files.isWritable(NodeDirectories.DATABASE_PROGRAMS)
+                ? NodeDirectories.DATABASE_PROGRAMS
+                : folder.resolve("programs");
+        return PersistenceSettings.from(ConfigFactory.parseMap(Map.of(
+                        "database", "embedded",
+                        "secrets-key-file", key.toString(),
+                        "embedded.port", 0,
+                        "embedded.directory", folder.resolve("database").toString(),
+                        "embedded.binaries", programs.toString()))
+                .atPath("troupe.persistence")
+                .withFallback(ConfigFactory.load()));
+    }
+
+    private static Path randomKey(Path folder) throws IOException {
+        byte[] secret = new byte[32];
+        new SecureRandom().nextBytes(secret);
+        Path file = folder.resolve("secrets.key");
+        DurableFiles.write(
+                file, DurableFiles.Access.PRIVATE, Base64.getEncoder().encode(secret));
+        return file;
+    }
+
+    private static void remove(Path folder) {
+        try {
+            EmbeddedPostgres.stopRunning(folder.resolve("database"));
+            FileTrees.delete(folder);
+        } catch (IOException e) {
+            System.err.println("troupe: cannot remove " + folder + ": " + Failures.text(e));
+        }
+    }
+}

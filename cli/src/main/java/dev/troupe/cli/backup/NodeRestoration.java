@@ -1,0 +1,68 @@
+package dev.troupe.cli.backup;
+
+import com.typesafe.config.Config;
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.history.Restoration;
+import dev.troupe.persistence.replication.ReplicationSettings;
+import dev.troupe.persistence.replication.SurvivorRecovery;
+import dev.troupe.protocol.history.PointInTime;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Replaces the journal in the database of a stopped control node, and tells the user what follows from it. */
+public final class NodeRestoration {
+    private final Config config;
+    private final PersistenceSettings settings;
+    private final Consumer<String> say;
+
+    /** @param config the node's */
+    public NodeRestoration(Config config, Consumer<String> say) {
+        this.config = config;
+        this.settings = PersistenceSettings.from(config);
+        this.say = say;
+    }
+
+    public void restore(Path backup, Restoration.Options options) throws IOException, SQLException {
+        List<String> others = requireOthersStopped();
+        try (InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
+            report(Restoration.run(settings, source, options), others);
+        }
+    }
+
+    /** Writes a backup of the journal as it is. */
+    public void save(Path copy) throws IOException, SQLException {
+        Restoration.within(settings, database -> {
+            Restoration.backUp(database, copy);
+            return copy;
+        });
+    }
+
+    /** @param copy receives a backup of the journal as it is */
+    public void rewind(PointInTime moment, Path copy) throws IOException, SQLException {
+        List<String> others = requireOthersStopped();
+        report(Restoration.rewind(settings, moment, copy), others);
+    }
+
+    private List<String> requireOthersStopped() throws IOException, SQLException {
+        return SurvivorRecovery.requireOthersStopped(settings, ReplicationSettings.from(config));
+    }
+
+    private void report(Restoration.Restored restored, List<String> others) {
+        say.accept("restored " + restored.rows() + " rows up to revision " + restored.head()
+                + "; the cluster continues from revision " + restored.begins());
+        if (!restored.erased().isEmpty()) {
+            say.accept("not restored: " + String.join(", ", restored.erased())
+                    + ". When a Secret is deleted, its content is removed from history");
+        }
+        if (!others.isEmpty()) {
+            say.accept("this node is the only control node now. Before " + String.join(" and ", others)
+                    + " start again, run troupe reset there, and join them anew");
+        }
+    }
+}

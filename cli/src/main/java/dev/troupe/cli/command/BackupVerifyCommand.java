@@ -1,0 +1,97 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.backup.Archive;
+import dev.troupe.backup.BackupSettings;
+import dev.troupe.backup.Download;
+import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.cli.backup.BackupTrial;
+import dev.troupe.cli.history.SecretKeysFile;
+import dev.troupe.persistence.history.Restoration;
+import dev.troupe.persistence.history.TrialRestoration;
+import dev.troupe.protocol.history.PointInTime;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe backup verify}. */
+@Command(
+        name = "verify",
+        description = "Proves that a backup restores: restores it into a temporary database, decrypts its Secrets, and"
+                + " replays every object. Touches no cluster.",
+        footer = {"", RestoreCommand.TIME_HELP})
+public final class BackupVerifyCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "PLACE|FILE",
+            arity = "0..1",
+            description =
+                    "A folder, s3://BUCKET/PREFIX, or a file that troupe backup wrote (default: this node's place,"
+                            + " or else its local backups).")
+    private @Nullable String source;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Restores the state at this time (default: the newest).")
+    private @Nullable String at;
+
+    @Option(
+            names = "--keys",
+            paramLabel = "FILE.keys",
+            description = "For a file: the keys of its Secrets (default: beside it).")
+    private @Nullable Path keys;
+
+    @Mixin
+    private PlaceOptions options = new PlaceOptions();
+
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
+
+    @Mixin
+    private LayoutOptions machine = new LayoutOptions();
+
+    @Override
+    public Integer call() throws IOException, SQLException {
+        PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
+        Optional<BackupSettings> node = PlaceOptions.node(where, machine.layout());
+        if (source != null && !BackupPlace.isNamedBy(source)) {
+            Path file = Path.of(source);
+            Map<String, byte[]> secretKeys = SecretKeysFile.find(file, keys);
+            return verify(
+                    file,
+                    new Restoration.Options(secretKeys, false, moment),
+                    node.map(settings -> settings.node().secretsKey()));
+        }
+        try (Archive archive = options.open(source, node);
+                Download download = new Download(archive, moment)) {
+            Download.Journal journal = download.journal(System.err::println);
+            return verify(journal.file(), new Restoration.Options(journal.keys(), false, moment), Optional.empty());
+        }
+    }
+
+    private static int verify(Path file, Restoration.Options options, Optional<Path> secretsKey)
+            throws IOException, SQLException {
+        System.err.println("restoring into a temporary database");
+        TrialRestoration.Result result = BackupTrial.run(
+                file,
+                options,
+                secretsKey,
+                error -> System.out.println(error.object() + " at revision " + error.revision() + ": " + error.what()));
+        long differences = result.verification().differences();
+        if (!result.restored().erased().isEmpty()) {
+            System.out.println("without the deleted Secrets "
+                    + String.join(", ", result.restored().erased()));
+        }
+        System.out.printf(
+                "the backup restores %d objects from %d rows, up to revision %d%s%n",
+                result.verification().objects(),
+                result.restored().rows(),
+                result.restored().head(),
+                differences == 0 ? "" : ", but its replay finds " + differences + " differences");
+        return differences == 0 ? 0 : 1;
+    }
+}

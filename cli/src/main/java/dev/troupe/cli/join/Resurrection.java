@@ -1,0 +1,130 @@
+package dev.troupe.cli.join;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.backup.ClusterFiles;
+import dev.troupe.backup.Download;
+import dev.troupe.cli.backup.NodeRestoration;
+import dev.troupe.cluster.join.JoiningSettings;
+import dev.troupe.cluster.join.RestoredNumbers;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.persistence.history.BackupFiles;
+import dev.troupe.persistence.history.Restoration;
+import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a machine the only control node of a cluster from its backup. The CA and {@code node.conf} are written last: a node that
+ * started with them and without the journal would tell the workers that they have no pods.
+ */
+public final class Resurrection {
+    private static final String SECRETS_KEY = "troupe.persistence.secrets-key-file";
+    private static final String MEMBERS = "troupe.persistence.replication.join";
+
+    /** They describe the former machine, and the new node's settings would not replace them. */
+    private static final List<String> NOT_INHERITED = List.of(MEMBERS, "troupe.node.labels", SECRETS_KEY);
+
+    private final Download download;
+    private final Path formerFile;
+    private final Config former;
+
+    /** @throws IOException if the backup is not of a cluster of machines */
+    public Resurrection(Download download) throws IOException {
+        if (!download.files().has(ClusterFiles.NODE_CONF)) {
+            throw new IOException("the backup is of a local cluster; troupe restore brings that back");
+        }
+        this.download = download;
+        this.formerFile = download.configuration().resolve(ClusterFiles.NODE_CONF);
+        this.former = NodeFile.settings(formerFile);
+    }
+
+    /** The common settings of the cluster's nodes. */
+    public JoiningSettings network() {
+        return JoiningSettings.from(former);
+    }
+
+    /**
+     * Restores the journal, and writes all files. After a failure it can be repeated.
+     *
+     * @param moment null for the newest state
+     */
+    public Initialization.Made run(Initialization.Options options, @Nullable PointInTime moment, Consumer<String> say)
+            throws IOException, SQLException {
+        NodeDirectories layout = options.machine().layout();
+        if (Files.exists(layout.pki().resolve("ca.crt"))) {
+            throw new IOException("this machine is a node already; troupe reset removes it");
+        }
+        Download.Journal journal = download.journal(say);
+        int number = RestoredNumbers.of(
+                options.machine().name(),
+                BackupFiles.find(journal.file(), RestoredNumbers.KEY),
+                options.podRange(),
+                former.getString("troupe.machine.name"),
+                former.getString("troupe.machine.pod-subnet"));
+        Initialization initialization = new Initialization(options, number, inherited(layout));
+        Config config = ConfigFactory.parseString(
+                        SettingsFile.text(initialization.settings().settings()))
+                .withValue(SECRETS_KEY, secretsKey(download.configuration()))
+                .withValue(MEMBERS, ConfigValueFactory.fromIterable(List.of()))
+                .withFallback(former);
+        restore(config, journal, moment, say);
+        download.files().writeTo(layout.config(), Set.of(ClusterFiles.NODE_CONF));
+        return initialization.run(Instant.now());
+    }
+
+    private static void restore(
+            Config config, Download.Journal journal, @Nullable PointInTime moment, Consumer<String> say)
+            throws IOException, SQLException {
+        Path database = Path.of(config.getString("troupe.persistence.embedded.directory"));
+        boolean existed = Files.exists(database);
+        try {
+            new NodeRestoration(config, say)
+                    .restore(journal.file(), new Restoration.Options(journal.keys(), false, moment, journal.known()));
+        } catch (IOException | SQLException | RuntimeException e) {
+            if (!existed) {
+                FileTrees.delete(database);
+            }
+            throw e;
+        }
+    }
+
+    private Config inherited(NodeDirectories layout) {
+        Config inherited = NodeFile.parse(formerFile, warning -> {});
+        for (String path : NOT_INHERITED) {
+            inherited = inherited.withoutPath(path);
+        }
+        return download.files().has(ClusterFiles.SECRETS_KEY)
+                ? inherited.withValue(SECRETS_KEY, secretsKey(layout.config()))
+                : inherited;
+    }
+
+    private ConfigValue secretsKey(Path folder) {
+        return ConfigValueFactory.fromAnyRef(download.files().secretsKey(folder).toString());
+    }
+
+    /** What the administrator must do so that the workers find this machine. */
+    public String adviceOnWorkers(Initialization.Options options) {
+        String address = options.machine().address();
+        ServerAddress endpoint = options.endpoint().orElse(null);
+        if (options.announced() || address.equals(former.getString("troupe.machine.address"))) {
+            return "Workers connect again by themselves.";
+        }
+        return endpoint != null
+                ? "Workers connect again by themselves as soon as " + endpoint.host() + " leads to " + address + '.'
+                : "The cluster has no endpoint, so workers know only the addresses of the former control nodes. Unless "
+                        + address + " is one of them, add this line to node.conf on each worker, and restart it:\n"
+                        + "  troupe.worker.servers = [\"" + address + ':'
+                        + options.machine().apiPort() + "\"]";
+    }
+}

@@ -1,0 +1,127 @@
+package dev.troupe.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/** Runs the commands of docs/backups.md in a cluster of one control node and one worker. */
+final class DisasterRunbook {
+    private static final String ADMIN = "/etc/troupe/admin.conf";
+    private static final String OLD_ADMIN = "/srv/old-admin.conf";
+    private static final String POD = "on-m2";
+    private static final Duration SOON = Duration.ofMinutes(3);
+
+    private final Machine control;
+    private final String page = Files.readString(Machines.CHECKOUT.resolve("docs/backups.md"));
+
+    DisasterRunbook(Machine control) throws IOException {
+        this.control = control;
+    }
+
+    /** The first block of commands below a heading. */
+    private String commands(String heading) {
+        int begin = page.indexOf("```sh\n", page.indexOf("\n## " + heading + '\n')) + "```sh\n".length();
+        return page.substring(begin, page.indexOf("```", begin));
+    }
+
+    private String run(String commands) {
+        return control.run("sh", "-ec", "cd /srv; troupe() { " + Machine.TROUPE + " \"$@\"; }\n" + commands);
+    }
+
+    private String kubectl(String... arguments) {
+        return ITMachines.awaitOk(control, OLD_ADMIN, arguments);
+    }
+
+    void setUp() throws IOException {
+        Files.copy(control.file(ADMIN), control.file(OLD_ADMIN));
+        Files.createFile(control.file("/srv/empty.conf"));
+        Files.createDirectories(control.file("/mnt/backups"));
+        run(commands("Set it up"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(
+                                control.attempt(Machine.TROUPE, "status").output())
+                        .contains("m1 ships all changes to /mnt/backups", "there     last full backup"));
+        String alerts = Files.readString(Machines.CHECKOUT.resolve("packaging/monitoring/alerts.yml"));
+        assertThat(kubectl("get", "--raw", "/metrics"))
+                .contains(Pattern.compile("troupe_backup_\\w+")
+                        .matcher(alerts)
+                        .results()
+                        .map(name -> name.group() + "{kind=\"changes\"}")
+                        .toList());
+    }
+
+    /** The machine comes back empty and under another name; only the share and the key are left. */
+    void losesTheControlNode() throws IOException {
+        String token = kubectl("create", "token", "default").strip();
+        String revision = kubectl(
+                "create",
+                "secret",
+                "generic",
+                "late",
+                "--from-literal=k=v",
+                "-o",
+                "jsonpath={.metadata.resourceVersion}");
+        String pod = podState();
+        awaitShipped(Long.parseLong(revision));
+        assertThat(run(commands("Check them"))).contains("the backup restores ");
+
+        control.run("systemctl", "disable", "troupe");
+        control.cutPower();
+        control.start();
+        run("troupe reset --force");
+        assertThat(control.file("/etc/troupe/pki")).doesNotExist();
+        String options = "init --node-name=new --apiserver-advertise-address=" + control.address();
+        assertThat(run(commands("All control nodes are lost").replace("init", options)))
+                .contains("Workers connect again by themselves.");
+
+        ITMachines.awaitNodes(control, OLD_ADMIN, "new", "m2");
+        assertThat(kubectl("exec", POD, "--", "hostname")).isEqualTo(POD + '\n');
+        assertThat(podState()).isEqualTo(pod);
+        assertThat(kubectl("get", "secret", "late", "-o", "jsonpath={.data.k}")).isEqualTo("dg==");
+        assertThat(kubectl("get", "nodes", "-o", "jsonpath={.items[*].spec.podCIDR}")
+                        .split(" "))
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+        assertThat(kubectl("get", "--raw", "/api/v1/secrets?watch=1&timeoutSeconds=5&resourceVersion=" + revision))
+                .contains("\"code\":410");
+        assertThat(control.kubectl(
+                                "/srv/empty.conf",
+                                "--server=https://" + control.address() + ":6443",
+                                "--certificate-authority=" + control.file("/etc/troupe/pki/ca.crt"),
+                                "--token=" + token,
+                                "auth",
+                                "whoami")
+                        .output())
+                .contains("system:serviceaccount:default:default");
+        kubectl("delete", "node", "m1");
+    }
+
+    void goesBackInTime() {
+        String revision = kubectl("create", "configmap", "kept", "-o", "jsonpath={.metadata.resourceVersion}");
+        kubectl("delete", "configmap", "kept");
+        String pod = podState();
+
+        run(commands("Go back in time").replace("10m", revision));
+
+        kubectl("get", "configmap", "kept");
+        ITMachines.awaitNodes(control, OLD_ADMIN, "new", "m2");
+        assertThat(kubectl("exec", POD, "--", "hostname")).isEqualTo(POD + '\n');
+        assertThat(podState()).isEqualTo(pod);
+    }
+
+    private String podState() {
+        return kubectl("get", "pod", POD, "-o", "jsonpath={.metadata.uid} {.status.containerStatuses[0].containerID}");
+    }
+
+    private void awaitShipped(long revision) {
+        await().atMost(SOON).untilAsserted(() -> {
+            String list = run("troupe backup list").strip();
+            assertThat(Long.parseLong(list.substring(list.lastIndexOf(' ') + 1)))
+                    .isGreaterThanOrEqualTo(revision);
+        });
+    }
+}
