@@ -84,11 +84,13 @@ make_system_files() {
   chmod 644 "$usr"/share/{man/man1,bash-completion/completions}/*
 }
 
-# The archive also has a folder "system" with the other files of the packages.
+# The archive also has a folder "system" with the other files of the packages, and a script that installs both.
 make_archive() {
   local name
   name=$(basename "$program")
-  tar -C "$work" --owner=0 --group=0 --transform "s|^system|$name/system|" -czf "$dist/$name-linux-$architecture.tar.gz" "$name" system
+  install -m 755 "$here/install.sh" "$work/"
+  tar -C "$work" --owner=0 --group=0 --transform "s|^system|$name/&|; s|^install.sh|$name/&|" \
+    -czf "$dist/$name-linux-$architecture.tar.gz" "$name" system install.sh
 }
 
 make_deb() {

@@ -28,6 +28,7 @@ import dev.troupe.cli.command.RestoreCommand;
 import dev.troupe.cli.command.RestoreRunCommand;
 import dev.troupe.cli.command.StandInCommand;
 import dev.troupe.cli.command.StatusCommand;
+import dev.troupe.cli.command.SupportBundleCommand;
 import dev.troupe.cli.command.TokenCommand;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.command.UpgradeCommand;
@@ -61,6 +62,7 @@ public sealed class Main implements Runnable {
                 StatusCommand.class,
                 CheckCommand.class,
                 LogLevelCommand.class,
+                SupportBundleCommand.class,
                 KubectlCommand.class,
                 KubeCommand.class,
                 ImageCommand.class,

@@ -2,6 +2,10 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +55,9 @@ class JoiningCommandsTest {
         init --database=jdbc:mysql://db              | must be embedded or jdbc:postgresql
         init --database=jdbc:postgresql://db/troupe?password=x | //db/troupe: with this URL nodes do not verify
         init --database=jdbc:postgresql://db/troupe?sslmode=require | or give --allow-insecure-database
+        init --at=10m                                | --at needs --from-backup
+        init --from-backup=/srv --vxlan-id=1         | which takes it from the backup
+        init --from-backup=/srv                      | give --backup-key FILE
         init --token=abc                             | not of the form
         init --token-ttl=1d                          | written as 24h
         init --register-with-taints=a=b              | KEY=VALUE:EFFECT
@@ -88,6 +95,61 @@ class JoiningCommandsTest {
                 + " --control-plane-endpoint=192.0.2.1 --dry-run");
         assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
         assertThat(outcome.output()).contains("[dryrun] Would write " + directory.resolve("etc/admin.conf"));
+        assertThat(directory.resolve("etc")).doesNotExist();
+    }
+
+    private Terminal.Outcome runWithFile(String line, String yaml) throws IOException {
+        return run(line + " --config " + Files.writeString(directory.resolve("options.yaml"), yaml));
+    }
+
+    @Test
+    void aFileGivesOptionsAndSettings() throws IOException {
+        Terminal.Outcome outcome = runWithFile("init --node-name=typed", """
+            node-name: filed
+            vxlan-id: 7
+            upload-certs: true
+            dry-run: false
+            node-labels: [a=1, b=2]
+            settings:
+              troupe.backup.place: s3://b/p?region=r
+              troupe.node: {max-pods: 200, max-pod: 1}
+            """);
+
+        assertThat(outcome.output()).as(outcome.errors()).contains("--control-plane");
+        assertThat(outcome.errors()).contains("troupe.node.max-pod is no setting");
+        Config node = NodeFile.settings(directory.resolve("etc/node.conf"));
+        assertThat(node.getString("troupe.node.name")).isEqualTo("typed");
+        assertThat(node.getInt("troupe.overlay.vni")).isEqualTo(7);
+        assertThat(node.getObject("troupe.node.labels")).containsOnlyKeys("a", "b");
+        assertThat(node.getString("troupe.backup.place")).isEqualTo("s3://b/p?region=r");
+        assertThat(node.getInt("troupe.node.max-pods")).isEqualTo(200);
+    }
+
+    @Test
+    void aFileGivesAllThatJoinNeeds() throws IOException {
+        Terminal.Outcome outcome = runWithFile("join --dry-run", """
+            server: k01:6443
+            token: abcdef.0123456789abcdef
+            discovery-token-ca-cert-hash: sha256:""" + "00".repeat(32));
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        kind: InitConfiguration                 | kind is no option of troupe init
+        server: k01                             | server is no option
+        config: other.yaml                      | config is no option
+        [a]                                     | must have the names of options as keys
+        upload-certs: 1                         | must be true or false
+        node-name: 1.10                         | put a text in quotes
+        node-name: [a, b]                       | must be one text
+        settings: {troupe.backup.retention: 30} | has no unit
+        set: a=[                                | --set: 1:
+        """)
+    void aWrongFileWritesNothing(String yaml, String message) throws IOException {
+        Terminal.Outcome outcome = runWithFile("init", yaml);
+        assertThat(outcome.exitCode()).isNotZero();
+        assertThat(outcome.errors()).contains(message);
         assertThat(directory.resolve("etc")).doesNotExist();
     }
 

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /** Runs the commands of docs/backups.md in a cluster of one control node and one worker. */
 final class DisasterRunbook {
@@ -98,6 +104,21 @@ final class DisasterRunbook {
                         .output())
                 .contains("system:serviceaccount:default:default");
         kubectl("delete", "node", "m1");
+    }
+
+    void collectsASupportBundle() throws IOException {
+        assertThat(run("troupe support-bundle 2>&1")).doesNotContain("missing");
+        Map<String, String> files = new HashMap<>();
+        try (ZipFile zip = new ZipFile(control.file("/srv/troupe-support.zip").toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                files.put(
+                        entry.getName(), new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        assertThat(files.get("node/node.log")).contains("new serves after");
+        assertThat(files.get("objects/pods.jsonl")).contains(POD);
+        assertThat(files.get("cluster/history.jsonl")).contains("\"name\":\"late\"");
+        assertThat(files.values()).noneMatch(text -> text.contains("\"dg==") || text.contains("hello from"));
     }
 
     void goesBackInTime() {

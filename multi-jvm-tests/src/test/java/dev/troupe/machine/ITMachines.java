@@ -100,6 +100,7 @@ class ITMachines {
         runbook.setUp();
         runbook.losesTheControlNode();
         runbook.goesBackInTime();
+        runbook.collectsASupportBundle();
     }
 
     /** Programs on the host find the node's folders. */

@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         description = "Makes this machine the first node of a new cluster, or of one from a backup.",
-        mixinStandardHelpOptions = true)
+        mixinStandardHelpOptions = true,
+        preprocessor = OptionsFile.class)
 public final class InitCommand implements Callable<Integer> {
     private static final List<String> OF_THE_CLUSTER = List.of(
             "--pod-network-cidr",
@@ -211,6 +212,7 @@ public final class InitCommand implements Callable<Integer> {
             return 0;
         }
         writing.run();
+        machine.addSettings();
         return 0;
     }
 

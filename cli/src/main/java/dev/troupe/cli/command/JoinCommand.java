@@ -26,7 +26,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code troupe join}. */
-@Command(name = "join", description = "Adds this machine to a cluster.", mixinStandardHelpOptions = true)
+@Command(
+        name = "join",
+        description = "Adds this machine to a cluster.",
+        mixinStandardHelpOptions = true,
+        preprocessor = OptionsFile.class)
 public final class JoinCommand implements Callable<Integer> {
     @Mixin
     private MachineOptions machine = new MachineOptions();
@@ -101,6 +105,7 @@ public final class JoinCommand implements Callable<Integer> {
             return 0;
         }
         NodeCredentials admission = joining.run(Instant.now());
+        machine.addSettings();
         System.out.printf("""
 
                 This machine is set up as the node %s with the pods %s. Start it:

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Finds settings that are probably not read as they were meant. The defaults tell which names exist and what kind of value
  * each has. Almost all findings are warnings, because a node must start with the file that it started with before an upgrade.
  */
-final class SettingsCheck {
+public final class SettingsCheck {
     private static final String OWN = "troupe";
     private static final String PEKKO = "pekko";
 
@@ -58,7 +58,7 @@ final class SettingsCheck {
     private final Config defaults;
     private final List<String> withoutDefault;
 
-    SettingsCheck() {
+    public SettingsCheck() {
         // ConfigFactory.load() includes the properties of the JVM, which are to be checked.
         this.defaults = ownDefaults()
                 .withFallback(ConfigFactory.load().withoutPath(OWN))
@@ -92,7 +92,7 @@ final class SettingsCheck {
      * @param settings a node's file and the JVM's properties, with the defaults
      * @throws IllegalArgumentException for a time that needs a unit and has none
      */
-    List<String> warnings(Config settings) {
+    public List<String> warnings(Config settings) {
         List<String> warnings = new ArrayList<>();
         for (Map.Entry<String, ConfigValue> entry : settings.entrySet()) {
             ConfigOrigin origin = entry.getValue().origin();
