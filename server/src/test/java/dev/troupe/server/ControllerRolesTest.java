@@ -109,6 +109,7 @@ class ControllerRolesTest {
             Map.entry("EntityLease", List.of()),
             // These write with the rights of their server.
             Map.entry("AddOns", List.of()),
+            Map.entry("Backups", List.of()),
             Map.entry("ApiServiceChecks", List.of()),
             Map.entry("PortCondition", List.of()));
 

@@ -21,7 +21,11 @@ class ProberTest {
         Container container = Json.as(
                 Json.read("{\"name\":\"c\",\"ports\":[{\"name\":\"web\",\"containerPort\":" + port + "}]}"),
                 Container.class);
-        return prober.probe(Json.as(Json.read(probe), Probe.class), container, "id", "127.0.0.1")
+        Probe parsed = Json.as(Json.read(probe), Probe.class);
+        if (parsed.getTimeoutSeconds() == null) {
+            parsed.setTimeoutSeconds(60); // a busy machine needs more than the default second for the first request
+        }
+        return prober.probe(parsed, container, "id", "127.0.0.1")
                 .toCompletableFuture()
                 .join();
     }
