@@ -89,7 +89,7 @@ make_archive() {
   local name
   name=$(basename "$program")
   install -m 755 "$here/install.sh" "$work/"
-  tar -C "$work" --owner=0 --group=0 --transform "s|^system|$name/&|; s|^install.sh|$name/&|" \
+  tar -C "$work" --owner=0 --group=0 --transform "s|^system|$name/&|" --transform "s|^install.sh|$name/&|" \
     -czf "$dist/$name-linux-$architecture.tar.gz" "$name" system install.sh
 }
 
