@@ -3,6 +3,7 @@ package dev.troupe.persistence.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -14,6 +15,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a backup line by line, and verifies at the end that it is complete. */
@@ -37,7 +39,7 @@ final class BackupReader implements AutoCloseable {
 
     /** @param format the expected one */
     BackupReader(InputStream source, String format) throws IOException {
-        this.reader = new BufferedReader(new InputStreamReader(new GZIPInputStream(source), StandardCharsets.UTF_8));
+        this.reader = new BufferedReader(new InputStreamReader(unzip(source), StandardCharsets.UTF_8));
         JsonNode first = parse(next());
         if (!Json.text(first, "format").equals(format) || first.path("version").asInt() != BackupFormat.VERSION) {
             throw new IOException("not a backup that this version of Troupe can read");
@@ -77,7 +79,7 @@ final class BackupReader implements AutoCloseable {
      */
     @Nullable
     JsonNode row() throws IOException {
-        String line = reader.readLine();
+        String line = line();
         if (line == null) {
             throw new IOException("the backup ends too early");
         }
@@ -101,8 +103,26 @@ final class BackupReader implements AutoCloseable {
                 : Base64.getDecoder().decode(row.path("base64").asText());
     }
 
+    private static InputStream unzip(InputStream source) throws IOException {
+        try {
+            return new GZIPInputStream(source);
+        } catch (EOFException | ZipException e) {
+            throw new IOException("not a backup: it is no gzip file", e);
+        }
+    }
+
+    private @Nullable String line() throws IOException {
+        try {
+            return reader.readLine();
+        } catch (EOFException e) {
+            throw new IOException("the backup ends too early", e);
+        } catch (ZipException e) {
+            throw new IOException("the backup is damaged", e);
+        }
+    }
+
     private String next() throws IOException {
-        String line = reader.readLine();
+        String line = line();
         if (line == null) {
             throw new IOException("the backup is empty");
         }

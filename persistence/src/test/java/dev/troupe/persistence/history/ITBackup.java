@@ -263,7 +263,8 @@ class ITBackup {
             assertThat(column(to, ROWS)).isEmpty();
         }
         byte[] half = Arrays.copyOf(backup, backup.length / 2);
-        assertThatThrownBy(() -> restore(to, half, true)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> restore(to, half, true)).hasMessage("the backup ends too early");
+        assertThatThrownBy(() -> restore(to, new byte[0], true)).hasMessage("not a backup: it is no gzip file");
         assertThat(column(to, ROWS)).isEmpty();
     }
 
