@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.persistence.encryption.KeyEncryptionKey;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,16 +118,20 @@ public final class ClusterFiles {
         return files.containsKey(name);
     }
 
-    /** Where the key that encrypts the keys of Secrets is after {@link #writeTo}. */
-    public Path secretsKey(Path folder) {
-        return folder.resolve(has(SECRETS_KEY) ? SECRETS_KEY : CA_KEY);
+    /** The name of the file with the key that encrypts the keys of Secrets. */
+    public String secretsKey() {
+        return has(SECRETS_KEY) ? SECRETS_KEY : CA_KEY;
     }
 
-    /** Writes the files that the folder does not have yet, except the named ones. */
-    public void writeTo(Path folder, Set<String> except) throws IOException {
+    KeyEncryptionKey keyEncryptionKey() throws IOException {
+        return KeyEncryptionKey.of(secretsKey(), files.getOrDefault(secretsKey(), new byte[0]));
+    }
+
+    /** Writes the files with the chosen names, if the folder does not have them yet. */
+    public void writeTo(Path folder, Predicate<String> chosen) throws IOException {
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path path = folder.resolve(file.getKey());
-            if (!except.contains(file.getKey()) && !Files.exists(path)) {
+            if (chosen.test(file.getKey()) && !Files.exists(path)) {
                 DurableFiles.createDirectories(Objects.requireNonNull(path.getParent()));
                 DurableFiles.write(
                         path,

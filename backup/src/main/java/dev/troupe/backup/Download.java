@@ -1,8 +1,7 @@
 package dev.troupe.backup;
 
 import dev.troupe.api.Failures;
-import dev.troupe.host.file.FileTrees;
-import dev.troupe.persistence.encryption.KeyEncryptionKey;
+import dev.troupe.host.file.ScratchFolder;
 import dev.troupe.persistence.history.BackupFiles;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.IOException;
@@ -13,14 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
-/** A backup from an archive, decrypted in a private temporary folder until it is closed. */
+/** A backup from an archive, decrypted in a private temporary folder until it is closed. The cluster's keys stay in memory. */
 public final class Download implements AutoCloseable {
     private static final int AT_A_TIME = 8;
     private static final int REPORT_EVERY = 500;
@@ -28,9 +25,9 @@ public final class Download implements AutoCloseable {
     private final Archive archive;
     private final @Nullable PointInTime moment;
     private final Chain chain;
+    private final ScratchFolder scratch;
     private final Path folder;
     private final ClusterFiles files;
-    private final Thread cleanUp;
 
     /**
      * The journal.
@@ -51,19 +48,19 @@ public final class Download implements AutoCloseable {
         this.moment = moment;
         this.chain = archive.chain(moment);
         this.files = archive.clusterFiles(chain.files().getFirst());
-        this.folder = Files.createTempDirectory("troupe-backup");
-        this.cleanUp = new Thread(this::delete);
-        Runtime.getRuntime().addShutdownHook(cleanUp);
-        files.writeTo(configuration(), Set.of());
+        this.scratch = new ScratchFolder("troupe-backup", _ -> {});
+        this.folder = scratch.path();
     }
 
     public ClusterFiles files() {
         return files;
     }
 
-    /** The folder with these files. */
-    public Path configuration() {
-        return folder.resolve("configuration");
+    /** Writes {@code node.conf} with the files that it may include, but no key of the cluster, and returns its path. */
+    public Path nodeConf() throws IOException {
+        Path configuration = folder.resolve("configuration");
+        files.writeTo(configuration, name -> !name.startsWith("pki/"));
+        return configuration.resolve(ClusterFiles.NODE_CONF);
     }
 
     /**
@@ -94,9 +91,7 @@ public final class Download implements AutoCloseable {
             Files.delete(part);
         }
         long known = archive.fulls().stream().mapToLong(BackupFile::head).max().orElse(0);
-        Map<String, byte[]> keys =
-                KeyEncryptionKey.read(files.secretsKey(configuration())).export(wrapped);
-        return new Journal(joined, keys, known);
+        return new Journal(joined, files.keyEncryptionKey().export(wrapped), known);
     }
 
     private List<Path> fetch(List<BackupFile> all, Consumer<String> progress) throws IOException {
@@ -130,18 +125,8 @@ public final class Download implements AutoCloseable {
         }
     }
 
-    private void delete() {
-        try {
-            FileTrees.delete(folder);
-        } catch (IOException e) {
-            LoggerFactory.getLogger(Download.class)
-                    .warn("cannot delete {}, which has the cluster's keys: {}", folder, Failures.text(e));
-        }
-    }
-
     @Override
-    public void close() {
-        delete();
-        Runtime.getRuntime().removeShutdownHook(cleanUp);
+    public void close() throws IOException {
+        scratch.close();
     }
 }

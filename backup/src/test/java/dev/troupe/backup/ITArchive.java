@@ -329,12 +329,23 @@ class ITArchive {
         }
         writer().ship(head);
 
-        try (Download download = new Download(archive(), null);
-                Stream<Path> all = Files.walk(download.configuration())) {
-            assertThat(all.filter(Files::isRegularFile)
-                            .map(file ->
-                                    download.configuration().relativize(file).toString()))
+        try (Download download = new Download(archive(), null)) {
+            download.files().writeTo(folder.resolve("new"), _ -> true);
+            assertThat(namesBelow(folder.resolve("new")))
                     .containsExactlyInAnyOrder("node.conf", "manifests/a.yaml", "pki/ca.crt", "pki/ca.key");
+            download.nodeConf();
+            assertThat(namesBelow(download.journal(_ -> {}).file().resolveSibling("")))
+                    .as("what a killed command leaves")
+                    .contains("configuration/node.conf")
+                    .noneMatch(name -> name.endsWith(".key"));
+        }
+    }
+
+    private static List<String> namesBelow(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.filter(Files::isRegularFile)
+                    .map(file -> root.relativize(file).toString())
+                    .toList();
         }
     }
 

@@ -144,12 +144,28 @@ class JoiningCommandsTest {
         node-name: 1.10                         | put a text in quotes
         node-name: [a, b]                       | must be one text
         settings: {troupe.backup.retention: 30} | has no unit
+        settings: {troupe.backup.place: mnt}    | must begin with /
+        set: troupe.backup.place="ftp://a"      | must be a folder, or s3://
+        set: troupe.node.max-pods=many          | troupe.node.max-pods
+        set: troupe.api.audit.mode=fast         | must be batch
+        set: troupe.worker.renew-timeout=soon   | troupe.worker.renew-timeout
+        set: troupe.services.loopback-dns=maybe | troupe.services.loopback-dns
+        set: troupe.log-format=xml              | troupe.log-format
         set: a=[                                | --set: 1:
         """)
     void aWrongFileWritesNothing(String yaml, String message) throws IOException {
         Terminal.Outcome outcome = runWithFile("init", yaml);
         assertThat(outcome.exitCode()).isNotZero();
         assertThat(outcome.errors()).contains(message);
+        assertThat(directory.resolve("etc")).doesNotExist();
+    }
+
+    @Test
+    void joinChecksItsSettingsBeforeItAsksTheCluster() {
+        Terminal.Outcome outcome =
+                run("join k01 --dry-run --token abcdef.0123456789abcdef --set troupe.backup.place=mnt"
+                        + " --discovery-token-ca-cert-hash sha256:" + "00".repeat(32));
+        assertThat(outcome.errors()).contains("must begin with /");
         assertThat(directory.resolve("etc")).doesNotExist();
     }
 

@@ -1,13 +1,9 @@
 package dev.troupe.server;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.Backups;
 import dev.troupe.protocol.time.BackOff;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -18,13 +14,6 @@ import org.apache.pekko.cluster.typed.SingletonActor;
 /** Wires the backups into a control node. */
 final class BackupSetup {
     private BackupSetup() {}
-
-    /** Adds the role of the nodes that can ship, if this one has a place. */
-    static Config withRole(Config config, BackupSettings settings) {
-        List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
-        settings.place().ifPresent(_ -> roles.add(Backups.ROLE));
-        return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
-    }
 
     /** The shipping is no part of {@code /readyz}: a bucket that is away must not take a node out of service. */
     static void start(ActorSystem<?> system, BackupSettings settings, ObjectLayer layer) throws IOException {

@@ -1,14 +1,17 @@
 package dev.troupe.server;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.addons.AddOns;
 import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.backup.BackupSettings;
+import dev.troupe.backup.Backups;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.failover.Failover;
+import dev.troupe.cluster.lease.RestartGraces;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.node.server.KubeletServer;
@@ -30,6 +33,8 @@ import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -144,14 +149,19 @@ final class ControlNodeStart {
                 }
                 return null;
             });
-            system = ActorSystem.create(
-                    Behaviors.empty(),
-                    "troupe",
-                    Failover.configure(BackupSetup.withRole(NodeLeaseSetup.withRole(config), backups)));
+            system = ActorSystem.create(Behaviors.empty(), "troupe", Failover.configure(withRoles()));
             createdSystem = system;
         }
         StartStep.await(files);
         return system;
+    }
+
+    /** By these roles other members know that this one honours a restart grace, and that it can ship backups. */
+    private Config withRoles() {
+        List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
+        roles.add(RestartGraces.ROLE);
+        backups.place().ifPresent(_ -> roles.add(Backups.ROLE));
+        return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
     }
 
     /** Other nodes are admitted only when the default objects exist. */

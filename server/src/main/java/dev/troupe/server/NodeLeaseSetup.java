@@ -1,7 +1,6 @@
 package dev.troupe.server;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.StopAfter;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.lease.LeaseSettings;
@@ -20,8 +19,6 @@ import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -79,13 +76,6 @@ final class NodeLeaseSetup {
                         "restart-grace",
                         () -> graces.beforeStop(node).thenApply(granted -> Done.getInstance()));
         return new LocalLeaseService(system, renewer, renewals, graces);
-    }
-
-    /** Adds the role by which other members know that this one honours a restart grace. */
-    static Config withRole(Config config) {
-        List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
-        roles.add(RestartGraces.ROLE);
-        return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
     }
 
     static StopAfter defaultStopAfter(ActorSystem<?> system) {

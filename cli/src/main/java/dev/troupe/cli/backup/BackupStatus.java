@@ -2,11 +2,8 @@ package dev.troupe.cli.backup;
 
 import dev.troupe.backup.BackupReport;
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.client.FirstAnswer;
 import dev.troupe.cli.client.NodeConditions;
-import dev.troupe.pki.client.RestClient;
-import dev.troupe.pki.client.RestResponse;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of the backups, for {@code troupe status}. */
 public final class BackupStatus {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final String PATH = "/api/v1/namespaces/" + BackupReport.KEY.namespace() + "/configmaps"
             + "?resourceVersion=0&fieldSelector=metadata.name%3D" + BackupReport.KEY.name();
 
@@ -28,19 +24,7 @@ public final class BackupStatus {
 
     /** The reports of the first server that gives them; empty if none does, as to a user without the right. */
     public static Optional<SortedMap<String, BackupReport>> of(Credentials credentials, List<URI> servers) {
-        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
-            for (URI server : servers) {
-                try {
-                    RestResponse answer = api.at(server).get(PATH).send();
-                    if (answer.ok()) {
-                        return Optional.of(BackupReport.all(answer.body().at("/items/0")));
-                    }
-                } catch (IOException | UncheckedIOException e) {
-                    // The readiness of this server has the cause. Try the next one.
-                }
-            }
-        }
-        return Optional.empty();
+        return FirstAnswer.get(credentials, servers, PATH).map(list -> BackupReport.all(list.at("/items/0")));
     }
 
     /** @param nodes the states of all nodes by their names */

@@ -1,10 +1,9 @@
 package dev.troupe.cli.backup;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.api.Failures;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.file.ScratchFolder;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.history.Restoration;
@@ -33,17 +32,14 @@ public final class BackupTrial {
     public static TrialRestoration.Result run(
             Path backup, Restoration.Options options, Optional<Path> secretsKey, Consumer<VerificationError> each)
             throws IOException, SQLException {
-        // The database's user must be able to enter it.
-        Path folder = Files.createTempDirectory("troupe-trial");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        Thread cleanUp = new Thread(() -> remove(folder));
-        Runtime.getRuntime().addShutdownHook(cleanUp);
-        try (InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
+        try (ScratchFolder scratch = new ScratchFolder(
+                        "troupe-trial", folder -> EmbeddedPostgres.stopRunning(folder.resolve("database")));
+                InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
+            Path folder = scratch.path();
+            // The database's user must be able to enter it.
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
             Path key = secretsKey.isPresent() ? secretsKey.get() : randomKey(folder);
             return TrialRestoration.run(settings(folder, key), source, options, each);
-        } finally {
-            remove(folder);
-            Runtime.getRuntime().removeShutdownHook(cleanUp);
         }
     }
 
@@ -68,14 +64,5 @@ public final class BackupTrial {
         DurableFiles.write(
                 file, DurableFiles.Access.PRIVATE, Base64.getEncoder().encode(secret));
         return file;
-    }
-
-    private static void remove(Path folder) {
-        try {
-            EmbeddedPostgres.stopRunning(folder.resolve("database"));
-            FileTrees.delete(folder);
-        } catch (IOException e) {
-            System.err.println("troupe: cannot remove " + folder + ": " + Failures.text(e));
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.cli.backup;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.replication.ReplicationSettings;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Replaces the journal in the database of a stopped control node, and tells the user what follows from it. */
 public final class NodeRestoration {
@@ -28,18 +30,31 @@ public final class NodeRestoration {
         this.say = say;
     }
 
-    public void restore(Path backup, Restoration.Options options) throws IOException, SQLException {
+    /** @param copy receives a backup of the journal as it is; null for none */
+    public void restore(Path backup, Restoration.Options options, @Nullable Path copy)
+            throws IOException, SQLException {
         List<String> others = requireOthersStopped();
+        if (copy != null) {
+            save(copy);
+        }
         try (InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
             report(Restoration.run(settings, source, options), others);
         }
     }
 
-    /** Writes a backup of the journal as it is. */
-    public void save(Path copy) throws IOException, SQLException {
+    private void save(Path copy) throws IOException, SQLException {
         Restoration.within(settings, database -> {
-            Restoration.backUp(database, copy);
-            return copy;
+            try {
+                Restoration.save(database, copy);
+                return copy;
+            } catch (Restoration.NodesRun e) {
+                throw e;
+            } catch (IOException | SQLException e) {
+                throw new IOException(
+                        "cannot save the journal as it is: " + Failures.text(e)
+                                + ". Nothing was changed; --no-copy restores without saving it",
+                        e);
+            }
         });
     }
 

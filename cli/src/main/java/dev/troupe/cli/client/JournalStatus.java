@@ -1,40 +1,21 @@
 package dev.troupe.cli.client;
 
 import dev.troupe.api.Json;
-import dev.troupe.pki.client.RestClient;
-import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.history.JournalMembers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The members of a replicated journal, for {@code troupe status}. */
 public final class JournalStatus {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
     private JournalStatus() {}
 
     /** Asks one server after the other until one answers. Empty if none does, or if the journal is not replicated. */
     public static Optional<JournalMembers> of(Credentials credentials, List<URI> servers) {
-        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
-            for (URI server : servers) {
-                try {
-                    RestResponse answer = api.at(server).get("/troupe/members").send();
-                    if (answer.ok()) {
-                        return Optional.of(answer.body())
-                                .filter(body -> !body.isEmpty())
-                                .map(body -> Json.as(body, JournalMembers.class));
-                    }
-                } catch (IOException | UncheckedIOException e) {
-                    // The readiness of this server has the cause. Try the next one.
-                }
-            }
-        }
-        return Optional.empty();
+        return FirstAnswer.get(credentials, servers, "/troupe/members")
+                .filter(body -> !body.isEmpty())
+                .map(body -> Json.as(body, JournalMembers.class));
     }
 
     /** A summary, and a line for each member. */

@@ -22,17 +22,11 @@ public final class BackupListCommand implements Callable<Integer> {
     private @Nullable String place;
 
     @Mixin
-    private PlaceOptions options = new PlaceOptions();
-
-    @Mixin
-    private DirectoryOption where = new DirectoryOption();
-
-    @Mixin
-    private LayoutOptions machine = new LayoutOptions();
+    private ArchiveOptions options = new ArchiveOptions();
 
     @Override
     public Integer call() throws IOException {
-        try (Archive archive = options.open(place, PlaceOptions.node(where, machine.layout()))) {
+        try (Archive archive = options.open(place)) {
             Chain newest = archive.chain(null);
             System.out.printf("%-8s %-25s %s%n", "KIND", "TIME", "REVISION");
             archive.existingFulls().forEach(full -> print("full", full));

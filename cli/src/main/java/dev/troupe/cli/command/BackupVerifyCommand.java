@@ -1,7 +1,6 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.backup.Archive;
-import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.BackupTrial;
@@ -46,27 +45,20 @@ public final class BackupVerifyCommand implements Callable<Integer> {
     private @Nullable Path keys;
 
     @Mixin
-    private PlaceOptions options = new PlaceOptions();
-
-    @Mixin
-    private DirectoryOption where = new DirectoryOption();
-
-    @Mixin
-    private LayoutOptions machine = new LayoutOptions();
+    private ArchiveOptions options = new ArchiveOptions();
 
     @Override
     public Integer call() throws IOException, SQLException {
         PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
-        Optional<BackupSettings> node = PlaceOptions.node(where, machine.layout());
         if (source != null && !BackupPlace.isNamedBy(source)) {
             Path file = Path.of(source);
             Map<String, byte[]> secretKeys = SecretKeysFile.find(file, keys);
             return verify(
                     file,
                     new Restoration.Options(secretKeys, false, moment),
-                    node.map(settings -> settings.node().secretsKey()));
+                    options.node().map(settings -> settings.node().secretsKey()));
         }
-        try (Archive archive = options.open(source, node);
+        try (Archive archive = options.open(source);
                 Download download = new Download(archive, moment)) {
             Download.Journal journal = download.journal(System.err::println);
             return verify(journal.file(), new Restoration.Options(journal.keys(), false, moment), Optional.empty());

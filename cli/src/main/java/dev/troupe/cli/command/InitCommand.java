@@ -4,9 +4,9 @@ import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
+import dev.troupe.cli.join.BackupInitialization;
 import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
-import dev.troupe.cli.join.Resurrection;
 import dev.troupe.cli.join.ServerAddress;
 import dev.troupe.cli.join.TimeToLive;
 import dev.troupe.cluster.join.ClusterCidr;
@@ -168,7 +168,7 @@ public final class InitCommand implements Callable<Integer> {
             return fromBackup(backup);
         }
         refuse(List.of("--at", "--backup-key", "--s3-credentials"), "needs --from-backup");
-        Initialization.Options options = options(Optional.empty());
+        Initialization.Options options = options(newNetwork());
         return checked(options, () -> say(options.machine(), new Initialization(options).run(Instant.now())));
     }
 
@@ -189,8 +189,8 @@ public final class InitCommand implements Callable<Integer> {
         }
         try (Archive archive = place.open(name, Optional.empty());
                 Download download = new Download(archive, moment)) {
-            Resurrection cluster = new Resurrection(download);
-            Initialization.Options options = options(Optional.of(cluster.network()));
+            BackupInitialization cluster = new BackupInitialization(download);
+            Initialization.Options options = options(cluster.network());
             return checked(options, () -> {
                 say(options.machine(), cluster.run(options, moment, System.out::println));
                 System.out.printf(
@@ -212,12 +212,11 @@ public final class InitCommand implements Callable<Integer> {
             return 0;
         }
         writing.run();
-        machine.addSettings();
         return 0;
     }
 
-    /** @param restored the common settings of a cluster from a backup */
-    private Initialization.Options options(Optional<JoiningSettings> restored) throws IOException {
+    /** @param network the common settings of the cluster's nodes */
+    private Initialization.Options options(JoiningSettings network) throws IOException {
         List<String> roles =
                 machine.roles().isEmpty() ? List.of(JoinRequest.CONTROL, JoinRequest.WORKER) : machine.roles();
         if (!database.equals("embedded") && !database.startsWith("jdbc:postgresql:")) {
@@ -230,17 +229,12 @@ public final class InitCommand implements Callable<Integer> {
         Path passwordFile = databasePasswordFile;
         return new Initialization.Options(
                 machine.machine(roles),
-                restored.map(JoiningSettings::podRange).orElseGet(() -> ClusterCidr.parse(podCidr, nodePrefix)),
-                restored.map(JoiningSettings::serviceCidr).orElseGet(this::serviceCidr),
-                restored.map(JoiningSettings::overlay).orElseGet(this::overlay),
-                restored.map(JoiningSettings::endpoint)
-                        .filter(text -> !text.isEmpty())
-                        .or(() -> Optional.ofNullable(endpoint))
-                        .map(ServerAddress::parse),
-                restored.map(JoiningSettings::announced).orElse(announceEndpoint),
-                Stream.concat(
-                                restored.stream().flatMap(all -> all.certificateNames().stream()),
-                                certificateNames.stream())
+                network.podRange(),
+                network.serviceCidr(),
+                network.overlay(),
+                Optional.of(network.endpoint()).filter(text -> !text.isEmpty()).map(ServerAddress::parse),
+                network.announced(),
+                Stream.concat(network.certificateNames().stream(), certificateNames.stream())
                         .toList(),
                 new NodeSettings.Database(
                         database,
@@ -251,16 +245,20 @@ public final class InitCommand implements Callable<Integer> {
                 uploadCerts);
     }
 
-    private NodeCredentials.Overlay overlay() {
+    private JoiningSettings newNetwork() {
         Vtep.requireNumbers(vxlanId, vxlanPort);
-        return new NodeCredentials.Overlay(vxlanId, vxlanPort);
-    }
-
-    private String serviceCidr() {
         if (!serviceCidr.matches("\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}/([89]|1\\d|2\\d)")) {
             throw new IllegalArgumentException("--service-cidr " + serviceCidr + ": must be an IPv4 range, /8 to /29");
         }
-        return serviceCidr;
+        return new JoiningSettings(
+                ClusterCidr.parse(podCidr, nodePrefix),
+                serviceCidr,
+                endpoint == null ? "" : ServerAddress.parse(endpoint).toString(),
+                announceEndpoint,
+                List.of(),
+                List.of(),
+                new NodeCredentials.Overlay(vxlanId, vxlanPort),
+                Optional.empty());
     }
 
     private static void say(NodeSettings.Machine machine, Initialization.Made made) {

@@ -105,7 +105,6 @@ public final class JoinCommand implements Callable<Integer> {
             return 0;
         }
         NodeCredentials admission = joining.run(Instant.now());
-        machine.addSettings();
         System.out.printf("""
 
                 This machine is set up as the node %s with the pods %s. Start it:

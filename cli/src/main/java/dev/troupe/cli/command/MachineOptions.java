@@ -1,24 +1,15 @@
 package dev.troupe.cli.command;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import dev.troupe.admission.NodeLabels;
-import dev.troupe.api.Failures;
-import dev.troupe.api.codec.TextFile;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.preflight.Preflight;
 import dev.troupe.cli.preflight.PreflightReport;
-import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.node.plan.node.NodeTaint;
 import dev.troupe.protocol.join.JoinRequest;
-import dev.troupe.server.settings.SettingsCheck;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import dev.troupe.vxlan.adapter.MachineNetwork;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,31 +97,6 @@ public final class MachineOptions {
             description = "A line to add to node.conf, such as troupe.node.max-pods=200; can be repeated.")
     private List<String> settings = new ArrayList<>();
 
-    /** Refuses what would keep the node from starting, and warns about what would have no effect. */
-    private void checkSettings() {
-        if (settings.isEmpty()) {
-            return;
-        }
-        try {
-            Config given = ConfigFactory.parseString(
-                    String.join("\n", settings), ConfigParseOptions.defaults().setOriginDescription("--set"));
-            new SettingsCheck()
-                    .warnings(given.withFallback(ConfigFactory.load()).resolve())
-                    .forEach(warning -> System.err.println("warning: " + warning));
-        } catch (ConfigException e) {
-            throw new IllegalArgumentException(Failures.text(e), e);
-        }
-    }
-
-    /** Adds the values of {@code --set} to the new {@code node.conf}. */
-    void addSettings() throws IOException {
-        if (!settings.isEmpty()) {
-            Path file = layout().nodeConf();
-            DurableFiles.write(
-                    file, DurableFiles.Access.PRIVATE, TextFile.read(file) + String.join("\n", settings) + '\n');
-        }
-    }
-
     boolean dryRun() {
         return dryRun;
     }
@@ -153,7 +119,6 @@ public final class MachineOptions {
             throw new IllegalArgumentException(
                     "--role " + String.join(",", actualRoles) + ": must be control or worker");
         }
-        checkSettings();
         String advertised = address.isEmpty() ? HostAddress.ofDefaultRoute() : address;
         MachineNetwork.requireMtu(advertised);
         List<String> allTaints = new ArrayList<>(taints);
@@ -161,7 +126,7 @@ public final class MachineOptions {
         if (!actualRoles.contains(JoinRequest.WORKER) && taints.isEmpty()) {
             allTaints.add("node-role.kubernetes.io/control-plane:NoSchedule");
         }
-        return new NodeSettings.Machine(
+        NodeSettings.Machine machine = new NodeSettings.Machine(
                 where.layout(),
                 name.isEmpty() ? HostAddress.hostName() : name,
                 advertised,
@@ -170,7 +135,10 @@ public final class MachineOptions {
                 labels(actualRoles.contains(JoinRequest.CONTROL)),
                 allTaints,
                 runtime,
-                VtepChoice.parse(vtep));
+                VtepChoice.parse(vtep),
+                List.copyOf(settings));
+        machine.check(warning -> System.err.println("warning: " + warning));
+        return machine;
     }
 
     /**

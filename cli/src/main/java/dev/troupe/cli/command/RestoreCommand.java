@@ -46,8 +46,6 @@ public final class RestoreCommand implements Callable<Integer> {
     static final String TIME_HELP =
             "A TIME is a revision, a timestamp (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d).";
 
-    private static final String START = "start the node: systemctl start troupe";
-
     @Mixin
     private DirectoryOption where = new DirectoryOption();
 
@@ -79,6 +77,9 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Permanently replaces the database's content.")
     private boolean force;
 
+    @Option(names = "--no-copy", description = "With --force on a node: does not save its journal first.")
+    private boolean noCopy;
+
     @Mixin
     private LocalDatabaseOptions database = new LocalDatabaseOptions();
 
@@ -97,6 +98,15 @@ public final class RestoreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
+    /** A database that can be restored. */
+    private interface Target {
+        void rewind(PointInTime moment) throws IOException, SQLException;
+
+        /** @param keys the file with the keys of its Secrets */
+        void restore(Path backup, @Nullable Path keys, @Nullable PointInTime moment, long known)
+                throws IOException, SQLException;
+    }
+
     @Override
     public Integer call() throws IOException, SQLException {
         PointInTime moment = at == null ? null : moment("--at", at);
@@ -104,113 +114,109 @@ public final class RestoreCommand implements Callable<Integer> {
             if (moment == null) {
                 throw new IllegalArgumentException("use troupe restore FILE, or troupe restore --at TIME");
             }
-            rewind(moment);
+            target().rewind(moment);
         } else if (BackupPlace.isNamedBy(source)) {
-            restorePlace(source, moment);
-        } else if (thisNode && meansThisNode()) {
-            Map<String, byte[]> secretKeys = SecretKeysFile.find(Path.of(source), keys);
-            restoreNode(stoppedNode(), Path.of(source), new Restoration.Options(secretKeys, force, moment));
+            restorePlace(target(), source, moment);
         } else {
             Path file = Path.of(source).toAbsolutePath();
-            restoreLocal(new LocalRestoration.Source(
-                    file, SecretKeysFile.locate(file, keys).orElse(null), force, moment));
+            target().restore(file, SecretKeysFile.locate(file, keys).orElse(null), moment, 0);
         }
         return 0;
     }
 
-    /** Options for local clusters never lead to the machine's node. */
-    private boolean meansThisNode() {
+    private void restorePlace(Target target, String name, @Nullable PointInTime moment)
+            throws IOException, SQLException {
+        try (Archive archive = place.open(name, PlaceOptions.node(where, machine.layout()));
+                Download download = new Download(archive, moment)) {
+            Download.Journal journal = download.journal(System.err::println);
+            Path secretKeys = SecretKeysFile.of(journal.file());
+            SecretKeysFile.write(secretKeys, journal.keys());
+            target.restore(journal.file(), secretKeys, moment, journal.known());
+        }
+    }
+
+    /** Options for local clusters never lead to the machine's node, and a FILE does so only on request. */
+    private Target target() {
         boolean local = command.commandLine().getParseResult().matchedOptions().stream()
                 .anyMatch(option -> option.longestName().matches("--(dir|runtime|nodes|isolated|database.*)"));
         if (thisNode && local) {
             throw new IllegalArgumentException("--this-node cannot be used with the options for a local cluster");
         }
-        return thisNode
-                || (!local
-                        && !where.directory().hasCluster()
-                        && Files.exists(machine.layout().adminConf()));
-    }
-
-    private Path newCopy() {
-        return machine.layout().data().resolve("before-restore-" + Instant.now().getEpochSecond());
-    }
-
-    private static void sayWayBack(Path copy) {
-        System.out.println(
-                "the journal before this is in " + copy + "; troupe restore --this-node --force brings it back");
-    }
-
-    private void restoreNode(NodeRestoration node, Path backup, Restoration.Options options)
-            throws IOException, SQLException {
-        if (force) {
-            Path copy = newCopy();
-            try {
-                node.save(copy);
-                sayWayBack(copy);
-            } catch (IOException | SQLException e) {
-                System.err.println("warning: cannot save the journal as it is: " + Failures.text(e));
-            }
-        }
-        node.restore(backup, options);
-        System.out.println(START);
-    }
-
-    private void rewind(PointInTime moment) throws IOException, SQLException {
-        if (meansThisNode()) {
-            Path copy = newCopy();
-            stoppedNode().rewind(moment, copy);
-            sayWayBack(copy);
-            System.out.println(START);
-        } else if (where.directory().hasCluster()) {
-            restoreLocal(new LocalRestoration.Source(null, null, false, moment));
-        } else {
-            throw new IllegalArgumentException("there is no cluster in "
-                    + where.directory().root() + " that could be taken back; to create one, name a backup");
-        }
-    }
-
-    private void restorePlace(String name, @Nullable PointInTime moment) throws IOException, SQLException {
-        if (!thisNode
-                && !where.isGiven()
-                && where.directory().hasCluster()
-                && Files.exists(machine.layout().adminConf())) {
+        boolean fromPlace = source != null && BackupPlace.isNamedBy(source);
+        boolean controlNode = Files.exists(machine.layout().adminConf());
+        boolean localCluster = where.directory().hasCluster();
+        if (fromPlace && controlNode && localCluster && !thisNode && !where.isGiven()) {
             throw new IllegalArgumentException(
                     "this machine is a control node and has a local cluster: choose one with --this-node or --dir");
         }
-        NodeRestoration node = meansThisNode() ? stoppedNode() : null;
-        try (Archive archive = place.open(name, PlaceOptions.node(where, machine.layout()));
-                Download download = new Download(archive, moment)) {
-            Download.Journal journal = download.journal(System.err::println);
-            if (node == null) {
-                Path secretKeys = SecretKeysFile.of(journal.file());
-                SecretKeysFile.write(secretKeys, journal.keys());
-                restoreLocal(new LocalRestoration.Source(journal.file(), secretKeys, force, moment));
-            } else {
-                restoreNode(
-                        node, journal.file(), new Restoration.Options(journal.keys(), force, moment, journal.known()));
+        boolean implied = controlNode && !localCluster && !local && (fromPlace || source == null);
+        return thisNode || implied ? new ThisNode(machine.layout()) : new Local();
+    }
+
+    private final class ThisNode implements Target {
+        private final NodeRestoration node;
+        private final Path copy;
+
+        ThisNode(NodeDirectories layout) {
+            if (!Files.exists(layout.adminConf())) {
+                throw new IllegalArgumentException(
+                        "this machine is no control node; troupe init --from-backup makes one from a backup");
             }
+            new Reset(layout).requireStopped();
+            this.node = new NodeRestoration(NodeFile.settings(layout.nodeConf()), System.out::println);
+            this.copy = layout.data().resolve("before-restore-" + Instant.now().toEpochMilli());
+        }
+
+        @Override
+        public void rewind(PointInTime moment) throws IOException, SQLException {
+            node.rewind(moment, copy);
+            advise();
+        }
+
+        @Override
+        public void restore(Path backup, @Nullable Path keys, @Nullable PointInTime moment, long known)
+                throws IOException, SQLException {
+            Map<String, byte[]> secretKeys = keys == null ? Map.of() : SecretKeysFile.read(keys);
+            node.restore(
+                    backup, new Restoration.Options(secretKeys, force, moment, known), force && !noCopy ? copy : null);
+            advise();
+        }
+
+        private void advise() {
+            if (Files.exists(copy)) {
+                System.out.println("the journal before this is in " + copy
+                        + "; troupe restore --this-node --force brings it back");
+            }
+            System.out.println("start the node: systemctl start troupe");
         }
     }
 
-    private NodeRestoration stoppedNode() {
-        NodeDirectories layout = machine.layout();
-        if (!Files.exists(layout.adminConf())) {
-            throw new IllegalArgumentException(
-                    "this machine is no control node; troupe init --from-backup makes one from a backup");
+    private final class Local implements Target {
+        @Override
+        public void rewind(PointInTime moment) {
+            if (!where.directory().hasCluster()) {
+                throw new IllegalArgumentException("there is no cluster in "
+                        + where.directory().root() + " that could be taken back; to create one, name a backup");
+            }
+            restore(new LocalRestoration.Source(null, null, false, moment));
         }
-        new Reset(layout).requireStopped();
-        return new NodeRestoration(NodeFile.settings(layout.nodeConf()), System.out::println);
-    }
 
-    private void restoreLocal(LocalRestoration.Source from) {
-        boolean made =
-                new LocalCluster(where.directory(), System.err::println).state().isEmpty();
-        LocalCluster.Spec spec = new LocalCluster.Spec(nodes, database.url("embedded"), runtime, isolated);
-        System.out.print(new LocalRestoration(where.directory()).restore(from, spec));
-        if (made) {
-            System.err.println("created a cluster with " + spec.options()
-                    + "; a backup does not contain these options. To change them, run troupe down --purge, and"
-                    + " restore again with others");
+        @Override
+        public void restore(Path backup, @Nullable Path keys, @Nullable PointInTime moment, long known) {
+            restore(new LocalRestoration.Source(backup, keys, force, moment));
+        }
+
+        private void restore(LocalRestoration.Source from) {
+            boolean made = new LocalCluster(where.directory(), System.err::println)
+                    .state()
+                    .isEmpty();
+            LocalCluster.Spec spec = new LocalCluster.Spec(nodes, database.url("embedded"), runtime, isolated);
+            System.out.print(new LocalRestoration(where.directory()).restore(from, spec));
+            if (made) {
+                System.err.println("created a cluster with " + spec.options()
+                        + "; a backup does not contain these options. To change them, run troupe down --purge, and"
+                        + " restore again with others");
+            }
         }
     }
 

@@ -49,7 +49,7 @@ public final class RestoreRunCommand implements Callable<Integer> {
             System.out.println("the journal before this is in " + copy + "; troupe restore --force brings it back");
         } else {
             Map<String, byte[]> secretKeys = keys == null ? Map.of() : SecretKeysFile.read(keys);
-            node.restore(file, new Restoration.Options(secretKeys, force, moment));
+            node.restore(file, new Restoration.Options(secretKeys, force, moment), null);
         }
         return 0;
     }

@@ -161,7 +161,7 @@ public final class Initialization {
                 .orElseGet(() -> new ServerAddress(
                         options.machine().address(), options.machine().apiPort()));
         Kubeconfig.write(layout.adminConf(), CLUSTER, server.uri("").toString(), pki);
-        SettingsFile.write(layout.nodeConf(), settings().settings(), inherited);
+        settings().write(inherited);
         return tokens(layout, server, PublicKeyHash.of(pki.authority().self().certificate()), now);
     }
 

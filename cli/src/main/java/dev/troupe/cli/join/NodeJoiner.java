@@ -1,5 +1,6 @@
 package dev.troupe.cli.join;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.pki.Identity;
@@ -86,15 +87,13 @@ public final class NodeJoiner {
         if (control != null) {
             becomeControl(layout, admitted.authority(), control, admission, now);
         }
-        SettingsFile.write(
-                layout.nodeConf(),
-                new NodeSettings(
-                                machine,
-                                admission.podSubnet(),
-                                admission.network(),
-                                servers(admission.network().endpoint()),
-                                control == null ? NodeSettings.Database.NONE : NodeSettings.Database.of(control))
-                        .settings());
+        new NodeSettings(
+                        machine,
+                        admission.podSubnet(),
+                        admission.network(),
+                        servers(admission.network().endpoint()),
+                        control == null ? NodeSettings.Database.NONE : NodeSettings.Database.of(control))
+                .write(ConfigFactory.empty());
         return admission;
     }
 

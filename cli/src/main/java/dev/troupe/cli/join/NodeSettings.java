@@ -1,12 +1,23 @@
 package dev.troupe.cli.join;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import dev.troupe.api.Failures;
+import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.server.settings.SettingsCheck;
+import dev.troupe.server.settings.SettingsTrial;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A node's configuration.
@@ -34,6 +45,7 @@ public record NodeSettings(
      * @param taints {@code key=value:Effect} or {@code key:Effect}
      * @param runtime {@code containerd} or {@code simulated}
      * @param vtep what forwards its pods' packets to other nodes
+     * @param added lines of HOCON, which override all other settings
      */
     public record Machine(
             NodeDirectories layout,
@@ -44,10 +56,67 @@ public record NodeSettings(
             Map<String, String> labels,
             List<String> taints,
             String runtime,
-            VtepChoice vtep) {
+            VtepChoice vtep,
+            List<String> added) {
         /** Whether it serves the API and hosts shards. */
         public boolean control() {
             return roles.contains(JoinRequest.CONTROL);
+        }
+
+        /**
+         * Refuses what would keep the node from starting.
+         *
+         * @param warnings receives what would have no effect
+         */
+        public void check(Consumer<String> warnings) {
+            try {
+                Config all = ConfigFactory.parseString(
+                                String.join("\n", added),
+                                ConfigParseOptions.defaults().setOriginDescription("--set"))
+                        .withFallback(ConfigFactory.parseString(SettingsFile.text(settings(), ConfigFactory.empty())))
+                        .withFallback(ConfigFactory.load())
+                        .resolve();
+                new SettingsCheck().warnings(all).forEach(warnings);
+                SettingsTrial.run(all);
+            } catch (ConfigException e) {
+                throw new IllegalArgumentException(Failures.text(e), e);
+            }
+        }
+
+        /** The settings that do not depend on the cluster, by path. */
+        Map<String, Object> settings() {
+            Map<String, Object> settings = new LinkedHashMap<>();
+            settings.put("troupe.machine.name", name);
+            settings.put("troupe.machine.address", address);
+            settings.put("troupe.machine.data", layout.data().toString());
+            settings.put("troupe.machine.pki", layout.pki().toString());
+            settings.put("troupe.machine.ready-file", layout.readyFile().toString());
+            settings.put("troupe.machine.runtime", runtime);
+            settings.put("troupe.machine.network-name", NETWORK_NAME);
+            settings.put("troupe.node.name", name);
+            settings.put("troupe.node.addresses", List.of(address));
+            settings.put("troupe.node.roles", control() ? List.of("control-plane") : List.of());
+            settings.put("troupe.node.labels", labels);
+            settings.put("troupe.node.taints", taints);
+            settings.put("troupe.node.state-directory", layout.pods().toString());
+            settings.put(
+                    "troupe.node.log-directory", layout.data().resolve("logs").toString());
+            settings.put("troupe.node.cgroup-root", CGROUP_ROOT);
+            settings.put("troupe.api.port", apiPort);
+            List<String> allRoles = new ArrayList<>(roles);
+            allRoles.add("name-" + name);
+            settings.put("pekko.cluster.roles", allRoles);
+            settings.put("troupe.cluster.tls.directory", layout.pki().toString());
+            settings.put("troupe.cluster.watchdog.pipe", layout.leasePipe().toString());
+            settings.put("troupe.cluster.watchdog.start", true);
+            settings.put("troupe.network.vtep", vtep.text());
+            settings.put("troupe.joining.first-tokens", layout.firstTokens().toString());
+            settings.put(
+                    "troupe.persistence.embedded.directory",
+                    layout.data().resolve("database").toString());
+            settings.put("troupe.persistence.embedded.binaries", NodeDirectories.DATABASE_PROGRAMS.toString());
+            settings.put("pekko.remote.artery.canonical.hostname", address);
+            return settings;
         }
     }
 
@@ -77,56 +146,41 @@ public record NodeSettings(
         }
     }
 
+    /**
+     * The content of {@code node.conf}.
+     *
+     * @param further counts where the settings have no value
+     */
+    String text(Config further) {
+        return SettingsFile.text(settings(), further)
+                + machine.added().stream().map(line -> line + '\n').collect(Collectors.joining());
+    }
+
+    /** Only the owner may read the file: it may contain the database's password. */
+    void write(Config further) throws IOException {
+        DurableFiles.write(machine.layout().nodeConf(), DurableFiles.Access.PRIVATE, text(further));
+    }
+
     /** The settings by path. */
     public Map<String, Object> settings() {
-        NodeDirectories layout = machine.layout();
-        Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("troupe.machine.name", machine.name());
-        settings.put("troupe.machine.address", machine.address());
-        settings.put("troupe.machine.data", layout.data().toString());
-        settings.put("troupe.machine.pki", layout.pki().toString());
-        settings.put("troupe.machine.ready-file", layout.readyFile().toString());
-        settings.put("troupe.machine.runtime", machine.runtime());
-        settings.put("troupe.machine.network-name", NETWORK_NAME);
+        Map<String, Object> settings = machine.settings();
         settings.put("troupe.machine.pod-subnet", podSubnet);
-        settings.put("troupe.node.name", machine.name());
-        settings.put("troupe.node.addresses", List.of(machine.address()));
-        settings.put("troupe.node.roles", machine.control() ? List.of("control-plane") : List.of());
-        settings.put("troupe.node.labels", machine.labels());
-        settings.put("troupe.node.taints", machine.taints());
-        settings.put("troupe.node.state-directory", layout.pods().toString());
-        settings.put("troupe.node.log-directory", layout.data().resolve("logs").toString());
-        settings.put("troupe.node.cgroup-root", CGROUP_ROOT);
-        settings.put("troupe.api.port", machine.apiPort());
-        List<String> roles = new ArrayList<>(machine.roles());
-        roles.add("name-" + machine.name());
-        settings.put("pekko.cluster.roles", roles);
-        settings.put("troupe.cluster.tls.directory", layout.pki().toString());
-        settings.put("troupe.cluster.watchdog.pipe", layout.leasePipe().toString());
-        settings.put("troupe.cluster.watchdog.start", true);
         settings.put("troupe.worker.servers", servers);
         settings.put("troupe.joining.pod-cidr", network.podCidr());
         settings.put("troupe.joining.node-cidr-mask-size", network.nodePrefix());
         settings.put("troupe.joining.service-cidr", network.serviceCidr());
         settings.put("troupe.overlay.vni", network.overlay().vni());
         settings.put("troupe.overlay.port", network.overlay().udpPort());
-        settings.put("troupe.network.vtep", machine.vtep().text());
         settings.put("troupe.joining.endpoint", network.endpoint());
         settings.put("troupe.joining.announced", network.announced());
         settings.put("troupe.cluster.shared-address", machine.control() ? network.announcedAddress() : "");
         settings.put("troupe.joining.certificate-names", network.certificateNames());
-        settings.put("troupe.joining.first-tokens", layout.firstTokens().toString());
         settings.put("troupe.persistence.database", database.url());
         settings.put("troupe.persistence.user", database.user());
         settings.put("troupe.persistence.password", database.password());
         if (!database.members().isEmpty()) {
             settings.put("troupe.persistence.replication.join", database.members());
         }
-        settings.put(
-                "troupe.persistence.embedded.directory",
-                layout.data().resolve("database").toString());
-        settings.put("troupe.persistence.embedded.binaries", NodeDirectories.DATABASE_PROGRAMS.toString());
-        settings.put("pekko.remote.artery.canonical.hostname", machine.address());
         return settings;
     }
 }

@@ -1,12 +1,8 @@
 package dev.troupe.cli.join;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.host.file.DurableFiles;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -14,27 +10,16 @@ import java.util.Map;
 final class SettingsFile {
     private SettingsFile() {}
 
-    /** @param settings by path; keys of maps among the values are not paths and may contain dots */
-    static String text(Map<String, Object> settings) {
-        return text(settings, ConfigFactory.empty());
-    }
-
-    private static String text(Map<String, Object> settings, Config further) {
+    /**
+     * @param settings by path; keys of maps among the values are not paths and may contain dots
+     * @param further counts where the settings have no value
+     */
+    static String text(Map<String, Object> settings, Config further) {
         Map<String, Object> root = new LinkedHashMap<>();
         settings.forEach((path, value) -> put(root, path, value));
         return ConfigValueFactory.fromMap(root)
                 .withFallback(further)
                 .render(ConfigRenderOptions.defaults().setOriginComments(false).setJson(false));
-    }
-
-    /** Only the owner may read the file: it may contain the database's password. */
-    static void write(Path file, Map<String, Object> settings) throws IOException {
-        write(file, settings, ConfigFactory.empty());
-    }
-
-    /** @param further counts where the settings have no value */
-    static void write(Path file, Map<String, Object> settings, Config further) throws IOException {
-        DurableFiles.write(file, DurableFiles.Access.PRIVATE, text(settings, further));
     }
 
     @SuppressWarnings("unchecked") // every inner node is one that this method made

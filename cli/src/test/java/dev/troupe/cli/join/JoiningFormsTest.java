@@ -79,7 +79,8 @@ class JoiningFormsTest {
                 Map.of("example.com/disk", "ssd"),
                 List.of("a=b:NoSchedule"),
                 "containerd",
-                VtepChoice.USER);
+                VtepChoice.USER,
+                List.of());
         NodeSettings settings = new NodeSettings(
                 machine,
                 "10.17.1.0/24",
@@ -93,7 +94,7 @@ class JoiningFormsTest {
                         List.of("192.0.2.80")),
                 List.of("api.example:6443"),
                 new NodeSettings.Database("jdbc:postgresql://db/troupe?ssl=true", "troupe", "q\"uo\\te$"));
-        Config config = ConfigFactory.parseString(SettingsFile.text(settings.settings()));
+        Config config = ConfigFactory.parseString(settings.text(ConfigFactory.empty()));
         assertThat(config.getString("troupe.machine.name")).isEqualTo("k02");
         assertThat(config.getString("troupe.machine.data")).isEqualTo("/var/lib/troupe/node");
         assertThat(config.getString("troupe.machine.pki")).isEqualTo("/etc/troupe/pki");

@@ -36,10 +36,18 @@ public final class KeyEncryptionKey {
         return new KeyEncryptionKey(derive(file, PURPOSE));
     }
 
+    /** As {@link #read}, for the content of a file with this name. */
+    public static KeyEncryptionKey of(String name, byte[] content) throws IOException {
+        return new KeyEncryptionKey(derive(name, TextFile.decode(content), PURPOSE));
+    }
+
     /** Derives a key from the private key in a file; each purpose has its own. */
     public static SecretKey derive(Path file, String purpose) throws IOException {
-        String base64 = TextFile.read(file)
-                .lines()
+        return derive(file.toString(), TextFile.read(file), purpose);
+    }
+
+    private static SecretKey derive(String file, String pem, String purpose) throws IOException {
+        String base64 = pem.lines()
                 .map(String::strip)
                 .filter(line -> !line.startsWith("-----"))
                 .collect(Collectors.joining());

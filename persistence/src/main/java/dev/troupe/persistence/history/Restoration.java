@@ -15,6 +15,7 @@ import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.JournalLock;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Snapshot;
+import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -86,8 +87,8 @@ public final class Restoration {
     /**
      * Restores into the configured database; starts and stops the embedded one.
      *
-     * @throws IOException if the backup is incomplete, or the database contains a journal and {@code force} is not set;
-     *     nothing is changed in these cases
+     * @throws IOException if the backup is incomplete, nodes run on the database, or it contains a journal and {@code force}
+     *     is not set; nothing is changed in these cases
      * @throws dev.troupe.api.ApiException if the backup does not contain the selected moment; nothing is changed
      */
     public static Restored run(PersistenceSettings settings, InputStream backup, Options options)
@@ -103,11 +104,34 @@ public final class Restoration {
     public static Restored rewind(PersistenceSettings settings, PointInTime moment, Path copy)
             throws IOException, SQLException {
         return within(settings, database -> {
-            backUp(database, copy);
+            save(database, copy);
             try (InputStream backup = new BufferedInputStream(Files.newInputStream(copy))) {
                 return restore(database, settings, backup, new Options(Map.of(), true, moment));
             }
         });
+    }
+
+    /** As {@link #backUp}, before the journal is replaced. */
+    public static void save(Database database, Path copy) throws IOException, SQLException {
+        try (Connection connection = database.dedicated()) {
+            requireStopped(connection);
+        }
+        backUp(database, copy);
+    }
+
+    private static void requireStopped(Connection connection) throws IOException, SQLException {
+        if (!ClusterFoundingLock.excludeMembers(connection)) {
+            throw new NodesRun();
+        }
+    }
+
+    /** Control nodes use the database. */
+    public static final class NodesRun extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private NodesRun() {
+            super("control nodes still run on this database: stop all of them first");
+        }
     }
 
     /** Writes a backup of a stopped cluster's database to a new file. */
@@ -180,6 +204,7 @@ public final class Restoration {
         try (BackupReader reader = new BackupReader(backup);
                 Connection connection = database.patient()) {
             connection.setAutoCommit(false);
+            requireStopped(connection);
             long present = JournalReader.head(connection);
             if (present > 0 && !options.force()) {
                 throw new IOException("the database contains a journal already, up to revision " + present

@@ -61,6 +61,13 @@ public final class ClusterFoundingLock implements AutoCloseable {
         this.superseded = superseded;
     }
 
+    /**
+     * Whether no member runs. If so, none can start before the connection's transaction ends.
+     */
+    public static boolean excludeMembers(Connection connection) throws SQLException {
+        return answer(connection, "SELECT pg_try_advisory_xact_lock(?)");
+    }
+
     /** The epoch of the cluster of which this node is a member. */
     public long epoch() {
         return epoch;

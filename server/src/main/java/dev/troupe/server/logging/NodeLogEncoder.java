@@ -21,9 +21,14 @@ public final class NodeLogEncoder extends PatternLayoutEncoder {
      * @throws IllegalArgumentException if there is no such format
      */
     public static void configure(Config config) {
-        json = switch (config.getString("troupe.log-format")) {
-            case "text" -> null;
-            case "json" -> new JsonLines(config.getString("troupe.node.name"));
+        json = isJson(config) ? new JsonLines(config.getString("troupe.node.name")) : null;
+    }
+
+    /** @throws IllegalArgumentException if there is no such format */
+    public static boolean isJson(Config config) {
+        return switch (config.getString("troupe.log-format")) {
+            case "text" -> false;
+            case "json" -> true;
             case String other ->
                 throw new IllegalArgumentException("troupe.log-format must be text or json, not \"" + other + "\"");
         };

@@ -41,7 +41,7 @@ public final class SettingsCheck {
             snapshot-store.circuit-breaker.reset-timeout worker.renew-interval worker.renew-timeout
             """);
 
-    private static final Pattern TIME = Pattern.compile("\\d+ ?(ms|s|m|h|d|(milli)?seconds?|minutes?|hours?|days?)");
+    static final Pattern TIME = Pattern.compile("\\d+ ?(ms|s|m|h|d|(milli)?seconds?|minutes?|hours?|days?)");
     private static final Pattern SIZE = Pattern.compile("\\d+ ?[KMG]iB");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final Pattern WHOLE = Pattern.compile("-?\\d+");

@@ -44,6 +44,14 @@ public record TracingSettings(String endpoint, int samplingRatePerMillion) {
         }
     }
 
+    /** @throws IllegalArgumentException if {@link #apply} would */
+    public static void check(Config root) {
+        TracingSettings settings = from(root);
+        if (!settings.endpoint.isEmpty()) {
+            settings.address();
+        }
+    }
+
     /** The whole address: {@code localhost:4318} is {@code http://localhost:4318/v1/traces}. */
     URI address() {
         URI address;

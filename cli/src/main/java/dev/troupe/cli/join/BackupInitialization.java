@@ -14,21 +14,21 @@ import dev.troupe.persistence.history.BackupFiles;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.server.settings.NodeFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a machine the only control node of a cluster from its backup. The CA and {@code node.conf} are written last: a node that
- * started with them and without the journal would tell the workers that they have no pods.
+ * Makes a machine the only control node of a cluster from its backup. The CA's certificate and {@code node.conf} are written
+ * last: a node that started with them and without the journal would tell the workers that they have no pods.
  */
-public final class Resurrection {
+public final class BackupInitialization {
     private static final String SECRETS_KEY = "troupe.persistence.secrets-key-file";
     private static final String MEMBERS = "troupe.persistence.replication.join";
 
@@ -40,12 +40,12 @@ public final class Resurrection {
     private final Config former;
 
     /** @throws IOException if the backup is not of a cluster of machines */
-    public Resurrection(Download download) throws IOException {
+    public BackupInitialization(Download download) throws IOException {
         if (!download.files().has(ClusterFiles.NODE_CONF)) {
             throw new IOException("the backup is of a local cluster; troupe restore brings that back");
         }
         this.download = download;
-        this.formerFile = download.configuration().resolve(ClusterFiles.NODE_CONF);
+        this.formerFile = download.nodeConf();
         this.former = NodeFile.settings(formerFile);
     }
 
@@ -73,24 +73,32 @@ public final class Resurrection {
                 former.getString("troupe.machine.name"),
                 former.getString("troupe.machine.pod-subnet"));
         Initialization initialization = new Initialization(options, number, inherited(layout));
-        Config config = ConfigFactory.parseString(
-                        SettingsFile.text(initialization.settings().settings()))
-                .withValue(SECRETS_KEY, secretsKey(download.configuration()))
-                .withValue(MEMBERS, ConfigValueFactory.fromIterable(List.of()))
-                .withFallback(former);
-        restore(config, journal, moment, say);
-        download.files().writeTo(layout.config(), Set.of(ClusterFiles.NODE_CONF));
+        restore(initialization.settings(), journal, moment, say);
+        download.files().writeTo(layout.config(), name -> !name.equals(ClusterFiles.NODE_CONF));
         return initialization.run(Instant.now());
     }
 
-    private static void restore(
-            Config config, Download.Journal journal, @Nullable PointInTime moment, Consumer<String> say)
+    /** The key of Secrets lies in the node's data meanwhile, so that {@code troupe reset} removes it after an interruption. */
+    private void restore(
+            NodeSettings settings, Download.Journal journal, @Nullable PointInTime moment, Consumer<String> say)
             throws IOException, SQLException {
+        Path data = settings.machine().layout().data();
+        Path keys = data.resolve("restoring");
+        Config config = ConfigFactory.parseString(settings.text(ConfigFactory.empty()))
+                .withValue(SECRETS_KEY, secretsKey(keys))
+                .withValue(MEMBERS, ConfigValueFactory.fromIterable(List.of()))
+                .withFallback(former)
+                .resolve();
         Path database = Path.of(config.getString("troupe.persistence.embedded.directory"));
         boolean existed = Files.exists(database);
-        try {
+        try (Closeable removal = () -> FileTrees.delete(keys)) {
+            assert removal != null;
+            download.files().writeTo(keys, download.files().secretsKey()::equals);
             new NodeRestoration(config, say)
-                    .restore(journal.file(), new Restoration.Options(journal.keys(), false, moment, journal.known()));
+                    .restore(
+                            journal.file(),
+                            new Restoration.Options(journal.keys(), false, moment, journal.known()),
+                            null);
         } catch (IOException | SQLException | RuntimeException e) {
             if (!existed) {
                 FileTrees.delete(database);
@@ -110,7 +118,8 @@ public final class Resurrection {
     }
 
     private ConfigValue secretsKey(Path folder) {
-        return ConfigValueFactory.fromAnyRef(download.files().secretsKey(folder).toString());
+        return ConfigValueFactory.fromAnyRef(
+                folder.resolve(download.files().secretsKey()).toString());
     }
 
     /** What the administrator must do so that the workers find this machine. */

@@ -1,0 +1,29 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.backup.Archive;
+import dev.troupe.backup.BackupSettings;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+
+/** The options of the commands that read a place, by default that of the node on this machine. */
+public final class ArchiveOptions {
+    @Mixin
+    private PlaceOptions place = new PlaceOptions();
+
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
+
+    @Mixin
+    private LayoutOptions machine = new LayoutOptions();
+
+    /** @param name null for the node's place, or else its local backups */
+    Archive open(@Nullable String name) throws IOException {
+        return place.open(name, node());
+    }
+
+    Optional<BackupSettings> node() {
+        return PlaceOptions.node(where, machine.layout());
+    }
+}

@@ -1,0 +1,93 @@
+package dev.troupe.host.file;
+
+import dev.troupe.api.Failures;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A command's private temporary folder. It is deleted when it is closed or the JVM ends. If the process is killed, the next
+ * command that makes such a folder deletes it: a lock on a file in it shows whether its process lives.
+ */
+public final class ScratchFolder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ScratchFolder.class);
+    private static final String LOCK = "lock";
+
+    private final Path path;
+    private final Release release;
+    private final FileChannel lock;
+    private final Thread atExit = new Thread(this::delete);
+
+    /** Stops what uses a folder, before that is deleted. */
+    @FunctionalInterface
+    public interface Release {
+        void run(Path folder) throws IOException;
+    }
+
+    /** @param purpose the beginning of its name */
+    public ScratchFolder(String purpose, Release release) throws IOException {
+        String own = purpose + '-' + ProcessHandle.current().pid() + '-';
+        this.path = Files.createTempDirectory(own);
+        this.release = release;
+        this.lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        lock.lock();
+        lock.write(ByteBuffer.allocate(1)); // an empty file is not locked yet
+        Runtime.getRuntime().addShutdownHook(atExit);
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(path.resolveSibling(""), purpose + "-*")) {
+            for (Path other : all) {
+                // To open and close a file would end this process' own lock on it.
+                if (!String.valueOf(other.getFileName()).startsWith(own) && isAbandoned(other, path)) {
+                    delete(other);
+                }
+            }
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Synchronized, because a JVM may hold only one lock on a file. */
+    private static synchronized boolean isAbandoned(Path other, Path own) throws IOException {
+        try {
+            if (!Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own))
+                    || !Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) {
+                return false;
+            }
+            try (FileChannel file = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
+                return file.size() > 0 && file.tryLock() != null;
+            }
+        } catch (NoSuchFileException newOrGone) {
+            return false;
+        }
+    }
+
+    private void delete() {
+        delete(path);
+    }
+
+    private void delete(Path folder) {
+        try {
+            release.run(folder);
+            FileTrees.delete(folder);
+        } catch (IOException e) {
+            LOG.warn("cannot delete {}: {}", folder, Failures.text(e));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            delete();
+        }
+        Runtime.getRuntime().removeShutdownHook(atExit);
+    }
+}
