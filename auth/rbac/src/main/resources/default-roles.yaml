@@ -444,6 +444,10 @@ roles:
       - update,patch core pods/status
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/taint-eviction-controller]
+  system:controller:rebalancer:
+    rules:
+      - create core pods/eviction
+    accounts: [kube-system/rebalancer]
   system:controller:tokens-controller:
     rules:
       - read core serviceaccounts

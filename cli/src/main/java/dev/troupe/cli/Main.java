@@ -5,6 +5,7 @@ import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
 import dev.troupe.cli.aotcache.TrainRunCommand;
 import dev.troupe.cli.command.BackupCommand;
+import dev.troupe.cli.command.ChangeAddressCommand;
 import dev.troupe.cli.command.ChaosCommand;
 import dev.troupe.cli.command.CheckCommand;
 import dev.troupe.cli.command.DiffCommand;
@@ -21,6 +22,7 @@ import dev.troupe.cli.command.LogLevelCommand;
 import dev.troupe.cli.command.NodeCommand;
 import dev.troupe.cli.command.NodeRunCommand;
 import dev.troupe.cli.command.NodeShutdownCommand;
+import dev.troupe.cli.command.RebalanceCommand;
 import dev.troupe.cli.command.RecoverCommand;
 import dev.troupe.cli.command.ReplayCommand;
 import dev.troupe.cli.command.ResetCommand;
@@ -67,6 +69,7 @@ public sealed class Main implements Runnable {
                 KubeCommand.class,
                 ImageCommand.class,
                 VolumeCommand.class,
+                RebalanceCommand.class,
                 NodeCommand.class,
                 ChaosCommand.class,
                 ReplayCommand.class,
@@ -82,6 +85,7 @@ public sealed class Main implements Runnable {
                 JoinCommand.class,
                 TokenCommand.class,
                 UserCommand.class,
+                ChangeAddressCommand.class,
                 ResetCommand.class,
                 NodeRunCommand.class,
                 NodeShutdownCommand.class,

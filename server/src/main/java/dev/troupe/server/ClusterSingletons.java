@@ -6,6 +6,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.aggregation.FrontProxyCertificate;
+import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.certificates.CertificateSigner;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.cluster.membership.LivenessInterceptor;
@@ -16,6 +17,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
 import dev.troupe.resource.custom.DefinitionController;
@@ -25,6 +27,7 @@ import dev.troupe.resource.ownership.GarbageCollector;
 import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaLedger;
 import dev.troupe.resource.rbac.ClusterRoleAggregation;
+import dev.troupe.scheduler.Rebalancer;
 import dev.troupe.scheduler.Scheduler;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.scheduler.TaintEviction;
@@ -132,6 +135,12 @@ final class ClusterSingletons {
         started.once("ingress-status-controller", IngressStatusController.create(parts));
         started.once("service-ip-repair-controller", ServiceAllocationRepairer.create(ranges.nodePorts(), parts));
         started.once("load-balancer-controller", LoadBalancerIpController.create(ranges.reserved(), parts));
+        if (config.getBoolean(Rebalancer.ENABLED)) {
+            // No check in /readyz: it would fail while the oldest node still runs without the setting.
+            ObjectClient evictions = new EvictionClient(layer.objects(), feed);
+            started.spawn(
+                    "rebalancer", Rebalancer.create(layer.componentAuthorizer().context(evictions, events), config));
+        }
         return started;
     }
 
@@ -142,14 +151,18 @@ final class ClusterSingletons {
     }
 
     private <T> ActorRef<Object> once(String name, Behavior<T> behavior) {
+        ActorRef<Object> service = spawn(name, behavior);
+        services.put(name, service);
+        return service;
+    }
+
+    private <T> ActorRef<Object> spawn(String name, Behavior<T> behavior) {
         Behavior<Object> lasting =
                 Behaviors.supervise(LivenessInterceptor.of(behavior)).onFailure(BackOff.USUAL.restart());
         ClusterSingletonSettings settings =
                 ClusterSingletonSettings.create(system).withRole(ClusterFormation.CONTROL_ROLE);
-        ActorRef<Object> service = ClusterSingleton.get(system)
+        return ClusterSingleton.get(system)
                 .init(SingletonActor.of(lasting, name).withSettings(settings));
-        services.put(name, service);
-        return service;
     }
 
     /** A check of each service by name: whether it does its work, wherever it runs. */

@@ -14,6 +14,7 @@ import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.lease.RestartGraces;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
+import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.KubeletServer;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.DataDirectory;
@@ -276,6 +277,9 @@ final class ControlNodeStart {
         new AddOns(node.manifests(), node.name(), clients, layer.controllers().events(), clock)
                 .start(system.getWhenTerminated());
         BackupSetup.start(system, backups, layer);
+        NodeTrust link = member.certificates().link();
+        new MoveAnnouncement(node, api.port(), () -> link.identity().get().tls(link.authority(), clock), layer.feed())
+                .start(system.getWhenTerminated());
     }
 
     private void reportReady(ChangeFeed feed, NodeAgentHandle agent) {

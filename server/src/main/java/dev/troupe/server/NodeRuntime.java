@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.host.file.CrictlConfig;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.AgentAccess;
@@ -129,6 +130,9 @@ final class NodeRuntime {
                     ? new ContainerdProcess(containerd)
                     : ContainerdProcess.named(containerd, node.name());
             process.start();
+            if (node.run().equals(Volumes.RUN_FOLDER_OF_MACHINE)) {
+                CrictlConfig.of(containerd.directory()).create();
+            }
             CriRuntime runtime =
                     new CriRuntime(containerd.socket(), containerd.pauseImage(), network.packets(), network.policies());
             loadPauseImage(containerd, runtime);
@@ -202,6 +206,7 @@ final class NodeRuntime {
                         () -> blocking.execute(() -> meter.measure(feed, clock.instant())),
                         system.executionContext());
         MailboxMetrics.follow(system);
+        AddressCheck.repeat(system, node.address(), blocking);
         ShutdownSocket.listenUnderSystemd(node.run(), () -> {
             CompletableFuture<Void> done = new CompletableFuture<>();
             agent.tell(new NodeAgentSupervisor.ShutDown(done));

@@ -5,6 +5,7 @@ import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.server.jvm.CollectorPriority;
 import dev.troupe.server.jvm.OldGeneration;
+import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +48,7 @@ public final class NodeServer {
      * @throws Exception if a part cannot be started; the JVM should end then
      */
     public static void run(Config config, SharedCertificate database) throws Exception {
+        AddressCheck.require(NodeConfig.from(config).address());
         CollectorPriority.raise();
         OldGeneration.keepSmall();
         if (config.getStringList("pekko.cluster.roles").contains(ClusterFormation.CONTROL_ROLE)) {

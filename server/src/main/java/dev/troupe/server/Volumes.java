@@ -48,7 +48,7 @@ final class Volumes {
     private static final long IDLE_SECONDS = 10;
 
     /** Only one node of a machine can have it: the one that {@code init} or {@code join} has set up. */
-    private static final Path RUN_FOLDER_OF_MACHINE = Path.of("/run/troupe");
+    static final Path RUN_FOLDER_OF_MACHINE = Path.of("/run/troupe");
 
     private Volumes() {}
 

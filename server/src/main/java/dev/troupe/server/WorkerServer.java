@@ -68,8 +68,8 @@ public final class WorkerServer {
         X509Certificate authority = Identity.readCertificate(identities.resolve("ca.crt"));
         WorkerIdentity certificates = new WorkerIdentity(identities, authority);
         NodeTlsContext tls = new NodeTlsContext(certificates, authority, clock);
-        ControlNodeAddresses servers = new ControlNodeAddresses(
-                config.getStringList("troupe.worker.servers"), node.data().resolve("control-nodes"));
+        ControlNodeAddresses servers =
+                new ControlNodeAddresses(config.getStringList("troupe.worker.servers"), node.controlNodesFile());
 
         LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         Watchdog watchdog = Watchdog.of(config);
@@ -92,6 +92,7 @@ public final class WorkerServer {
         NodeTrust link = new NodeTrust(node.name(), certificates, authority, NodeAccessSettings.from(config));
         KubeletServer endpoint =
                 nodeRuntime.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
+        endpoint.whenControlNodeMoves(servers::add);
         stopWith(system, endpoint, renewals, control);
         new CertificateRenewal(node.name(), certificates, authority, control).start(system, clock);
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());

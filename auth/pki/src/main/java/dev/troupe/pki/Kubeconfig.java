@@ -86,13 +86,22 @@ public final class Kubeconfig {
         if (renewed.equals(text)) {
             return false;
         }
+        replace(file, renewed);
+        return true;
+    }
+
+    /** Replaces the address of a server. The rest of the file, and its owner, stay the same. */
+    public static void move(Path file, String before, String after) throws IOException {
+        replace(file, TextFile.read(file).replace("https://" + before + ':', "https://" + after + ':'));
+    }
+
+    private static void replace(Path file, String text) throws IOException {
         Path target = file.toRealPath();
         UserPrincipal owner = Files.getOwner(target);
-        DurableFiles.write(target, DurableFiles.Access.PRIVATE, renewed);
+        DurableFiles.write(target, DurableFiles.Access.PRIVATE, text);
         if (!Files.getOwner(target).equals(owner)) {
             Files.setOwner(target, owner);
         }
-        return true;
     }
 
     private static String renewed(MatchResult user, Identity admin, Predicate<X509Certificate> isDue) {

@@ -2,6 +2,7 @@ package dev.troupe.pki;
 
 import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -118,6 +119,18 @@ public final class NodeIdentity {
                 new X500Principal(CertificateAuthority.name(user, role.groups).getEncoded());
         return certificate.getSubjectX500Principal().equals(subject)
                 && names.stream().map(CertificateAuthority::plain).allMatch(alternativeNames(certificate)::contains);
+    }
+
+    /** Whether the CA has issued the certificate to this worker, and it has not expired. */
+    public static boolean isOfWorker(
+            X509Certificate certificate, String name, CertificateAuthority authority, Instant now) {
+        try {
+            return isFor(certificate, USER_PREFIX + name, Role.WORKER, List.of())
+                    && isSignedBy(certificate, authority)
+                    && certificate.getNotAfter().toInstant().isAfter(now);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isSignedBy(X509Certificate certificate, CertificateAuthority authority) {

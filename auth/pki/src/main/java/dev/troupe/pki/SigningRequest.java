@@ -31,7 +31,16 @@ public record SigningRequest(String pem, KeyPair keys) {
 
     /** Makes a new key, and the request of a user with these groups for it. */
     public static SigningRequest create(String user, List<String> groups) {
-        KeyPair keys = CertificateAuthority.newKeys();
+        return create(user, groups, CertificateAuthority.newKeys());
+    }
+
+    /** A node's request for the key that it has. */
+    public static SigningRequest again(String nodeName, Identity current) {
+        KeyPair keys = new KeyPair(current.certificate().getPublicKey(), current.key());
+        return create(NodeIdentity.USER_PREFIX + nodeName, List.of(NodeIdentity.NODES), keys);
+    }
+
+    private static SigningRequest create(String user, List<String> groups, KeyPair keys) {
         try {
             byte[] request = new JcaPKCS10CertificationRequestBuilder(
                             CertificateAuthority.name(user, groups), keys.getPublic())

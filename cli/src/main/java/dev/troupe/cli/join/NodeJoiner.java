@@ -108,7 +108,7 @@ public final class NodeJoiner {
     }
 
     /** The certificate must be for this machine's key, and signed by the CA. */
-    private static Identity identity(JoinClient.Admitted admitted, SigningRequest request) throws IOException {
+    static Identity identity(JoinClient.Admitted admitted, SigningRequest request) throws IOException {
         X509Certificate certificate = Pem.parseCertificate(admitted.admission().certificate());
         try {
             certificate.verify(admitted.authority().getPublicKey());

@@ -1,5 +1,6 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.host.file.CrictlConfig;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.KubeletLink;
 import dev.troupe.node.ShutdownSocket;
@@ -95,6 +96,7 @@ public final class Reset {
         }
         LinuxStorage.release(layout.pods());
         KubeletLink.to(layout.pods()).remove();
+        CrictlConfig.of(containerd).remove();
         LogMountPoints onHost = new LogMountPoints(layout.pods());
         if (Files.exists(containerd) && Files.exists(layout.nodeConf())) {
             Path logs = Path.of(NodeFile.settings(layout.nodeConf()).getString("troupe.node.log-directory"));

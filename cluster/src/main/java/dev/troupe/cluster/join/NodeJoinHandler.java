@@ -26,6 +26,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.net.InetAddress;
 import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -95,7 +96,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         checkForm(request);
         checkRole(request, caller);
         PublicKey key = key(request.certificateRequest());
-        checkFree(request);
+        checkFree(request, isSameMachine(request, key));
         if (!request.control()) {
             checkReserved(request);
         }
@@ -208,12 +209,30 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
     }
 
+    /** Whether the request is signed with the key of the worker that has this name. */
+    private boolean isSameMachine(JoinRequest request, PublicKey key) {
+        if (request.certificate().isEmpty()) {
+            return false;
+        }
+        try {
+            X509Certificate shown = Pem.parseCertificate(request.certificate());
+            return shown.getPublicKey().equals(key)
+                    && NodeIdentity.isOfWorker(
+                            shown,
+                            request.name(),
+                            parts.authority(),
+                            parts.clock().instant());
+        } catch (IllegalArgumentException e) {
+            throw ApiException.badRequest("the node's certificate: " + Failures.text(e));
+        }
+    }
+
     /** Nobody may get a certificate for the name or an address of another node. */
-    private void checkFree(JoinRequest request) {
+    private void checkFree(JoinRequest request, boolean sameMachine) {
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, request.name());
         Optional<StoredObject> before = parts.feed().find(key);
         if (request.name().equals(parts.name())
-                || before.filter(NodeJoinHandler::isReady).isPresent()) {
+                || (!sameMachine && before.filter(NodeJoinHandler::isReady).isPresent())) {
             throw ApiException.conflict(
                     key, "a node with this name is Ready; choose another with --node-name, or delete that node first");
         }

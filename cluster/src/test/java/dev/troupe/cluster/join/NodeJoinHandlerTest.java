@@ -10,6 +10,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.authentication.BootstrapTokenSecret;
 import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.SigningRequest;
@@ -18,6 +19,7 @@ import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
+import java.security.KeyPair;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -93,6 +95,38 @@ class NodeJoinHandlerTest {
                 .isThrownBy(attempt::run)
                 .satisfies(e -> assertThat(e.code()).isEqualTo(code))
                 .withMessageContaining(message);
+    }
+
+    @Test
+    void aReadyWorkerGetsAnotherAddressOnlyWithItsOwnKey() {
+        Identity own = worker("k02", authority);
+        Identity other = worker("k03", authority);
+        Identity foreign = worker("k02", CertificateAuthority.create("ca", Instant.now()));
+        node("k02", "192.0.2.2", "True");
+        node("k03", "192.0.2.3", "True");
+        assertRefused(() -> move("192.0.2.7", other, own), 409, "is Ready");
+        assertRefused(() -> move("192.0.2.7", other, other), 409, "is Ready");
+        assertRefused(() -> move("192.0.2.7", foreign, foreign), 409, "is Ready");
+        assertRefused(() -> move("192.0.2.3", own, own), 409, "belongs to another node");
+        assertRefused(() -> move("192.0.2.99", own, own), 403, "is a name of the API");
+        assertThat(NodeIdentity.addresses(
+                        Pem.parseCertificate(move("192.0.2.7", own, own).certificate())))
+                .containsExactly("192.0.2.7");
+    }
+
+    private static Identity worker(String name, CertificateAuthority signer) {
+        KeyPair keys = SigningRequest.create(name).keys();
+        return new Identity(
+                NodeIdentity.certify(
+                        signer, keys.getPublic(), name, List.of(name), NodeIdentity.Role.WORKER, Instant.now()),
+                keys.getPrivate());
+    }
+
+    private NodeCredentials move(String address, Identity signs, Identity shown) {
+        String request = SigningRequest.again("k02", signs).pem();
+        return nodes.admit(
+                new JoinRequest("k02", List.of("worker"), List.of(address), request, shown.certificatePem()),
+                WORKER_TOKEN);
     }
 
     @Test

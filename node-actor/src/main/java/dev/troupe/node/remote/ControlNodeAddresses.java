@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,14 +43,20 @@ public final class ControlNodeAddresses {
     }
 
     /** All addresses, the reported ones first. */
-    List<String> all() {
+    public List<String> all() {
         Set<String> all = new LinkedHashSet<>(learned);
         all.addAll(configured);
         return List.copyOf(all);
     }
 
+    /** Adds the new address of one control node. */
+    public synchronized void add(String address) {
+        LOG.info("a control node has moved to {}", address);
+        learn(Stream.concat(Stream.of(address), learned.stream()).distinct().toList());
+    }
+
     /** Stores the addresses that a control node has reported. */
-    void learn(List<String> told) {
+    synchronized void learn(List<String> told) {
         if (told.isEmpty() || told.equals(learned)) {
             return;
         }

@@ -138,7 +138,9 @@ public final class WorkerLease implements AutoCloseable {
         }
         slowness = timedOut ? Math.min(2 * slowness, MOST_SLOWNESS) : 1;
         if (!refused) {
-            LOG.info("no control node renews this node's lease: {}", failures);
+            LOG.info(
+                    "no control node renews this node's lease: {}. If all have other addresses now, run troupe change-address --server HOST:PORT",
+                    failures);
         }
         refused = true;
     }

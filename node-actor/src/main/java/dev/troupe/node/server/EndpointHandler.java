@@ -1,6 +1,8 @@
 package dev.troupe.node.server;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
+import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.DebugFlags;
 import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.PathParts;
@@ -16,7 +18,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +33,15 @@ final class EndpointHandler {
     /** How long a request waits for changes that its sender has seen; afterwards it continues with the known state. */
     private static final int NEWS_MILLIS = 3_000;
 
+    private static final Pattern ADDRESS = Pattern.compile("address=(\\d{1,3}(?:\\.\\d{1,3}){3}:\\d{1,5})");
+
     private final KubeletAuth auth;
     private final PodStreams pods;
     private final KubeletPages pages;
     private final ImageUpload images;
     private final ChangeFeed feed;
     private final InstantSource clock;
+    private volatile @Nullable Consumer<String> moves;
 
     EndpointHandler(
             KubeletAuth auth,
@@ -47,6 +56,10 @@ final class EndpointHandler {
         this.images = images;
         this.feed = feed;
         this.clock = clock;
+    }
+
+    void whenControlNodeMoves(Consumer<String> listener) {
+        moves = listener;
     }
 
     /** Answers a request; must be called on the event loop of its connection. */
@@ -84,6 +97,10 @@ final class EndpointHandler {
             DebugFlags.serve(path, requestContext);
             return;
         }
+        if (method == HttpMethod.POST && path.equals(KubeletServer.MOVED_PATH)) {
+            moved(requestContext);
+            return;
+        }
         if (ImageUpload.isAskedFor(method, path)) {
             images.handle(requestContext);
             return;
@@ -98,6 +115,22 @@ final class EndpointHandler {
         } else {
             serveOnceKnown(revision, asked, requestContext);
         }
+    }
+
+    private void moved(RequestContext requestContext) {
+        Consumer<String> listener = moves;
+        if (listener == null) {
+            throw ApiException.unavailable("this node is no worker, or still starts", 1);
+        }
+        Matcher address =
+                ADDRESS.matcher(String.valueOf(requestContext.request().query()));
+        if (!address.matches()) {
+            throw ApiException.badRequest("the query must be address=IP:PORT");
+        }
+        requestContext.request().resume();
+        requestContext.send(
+                CompletableFuture.runAsync(() -> listener.accept(address.group(1)), Thread::startVirtualThread)
+                        .thenApply(_ -> Answer.json(200, Json.object())));
     }
 
     private static long revision(@Nullable String header) {

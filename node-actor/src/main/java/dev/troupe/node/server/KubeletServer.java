@@ -25,6 +25,7 @@ import io.vertx.core.net.TrustOptions;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,14 +37,19 @@ public final class KubeletServer {
     /** The path for image archives; other paths are a kubelet's. */
     public static final String IMAGES_PATH = "/troupe/images";
 
+    /** Where a control node posts its new {@code ?address=HOST:PORT}. */
+    public static final String MOVED_PATH = "/troupe/control-node";
+
     private static final Logger LOG = LoggerFactory.getLogger(KubeletServer.class);
     /** A command that fits into a request to the API must fit here with any encoding. */
     private static final int MAX_HEAD_BYTES = 512 * 1024;
 
     private final Vertx vertx;
     private final int port;
+    private final EndpointHandler handler;
 
-    private KubeletServer(Vertx vertx, int port) {
+    private KubeletServer(Vertx vertx, int port, EndpointHandler handler) {
+        this.handler = handler;
         this.vertx = vertx;
         this.port = port;
     }
@@ -86,7 +92,7 @@ public final class KubeletServer {
         return server.listen()
                 .map(listening -> {
                     LOG.info("pods of {} on https://{}:{}", link.name(), host, listening.actualPort());
-                    return new KubeletServer(vertx, listening.actualPort());
+                    return new KubeletServer(vertx, listening.actualPort(), handler);
                 })
                 .onFailure(failure -> vertx.close())
                 .toCompletionStage();
@@ -113,6 +119,11 @@ public final class KubeletServer {
     /** The port on which it listens. */
     public int port() {
         return port;
+    }
+
+    /** @param listener receives what is posted to {@link #MOVED_PATH}; may block */
+    public void whenControlNodeMoves(Consumer<String> listener) {
+        handler.whenControlNodeMoves(listener);
     }
 
     /** Closes every connection. */

@@ -52,12 +52,12 @@ final class CopyClient implements AutoCloseable {
 
     /** Joins as a new member, which replaces a former one with this node's name. */
     MemberFiles.MemberIdentity join() throws IOException, SQLException {
-        files.reset();
         LogCommand.Admit admit = new LogCommand.Admit(
                 MemberFiles.MemberIdentity.newId(settings.name()), settings.name(), settings.address());
         persist(address -> {
             String group = channels.groupAt(address);
             ask(address, group, CopyService.ADMIT, admit);
+            files.reset(); // not before: without a majority, troupe recover needs the log of a node that has moved
             copy(address, group, -1);
         });
         return new MemberFiles.MemberIdentity(position().state().group(), admit.id(), 1);

@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.Migrations;
 import dev.troupe.persistence.journal.JournalReader;
+import dev.troupe.persistence.journal.StartProgress;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogPosition;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether this node's embedded database is one of several, and starts its member. The database itself tells: it has a
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <tr><th>database</th><th>log</th><th>the node</th></tr>
  *   <tr><td>has a position</td><td>exists</td><td>continues</td></tr>
  *   <tr><td>has a position</td><td>is lost</td><td>joins as a new member</td></tr>
+ *   <tr><td>has a position, with another address for this node</td><td></td><td>joins as a new member, or writes directly if it
+ *       is the only one</td></tr>
  *   <tr><td>is empty, and other members are known</td><td></td><td>joins as a new member</td></tr>
  *   <tr><td>anything else, such as a restored backup</td><td></td><td>writes directly</td></tr>
  * </table>
@@ -66,9 +70,15 @@ public final class Replication {
             throw new IOException("a recovery of this node was interrupted: run troupe recover again");
         }
         MemberFiles.MemberIdentity last = files.identity(state).orElse(null);
-        List<String> others = others(state.wanted().stream().map(GroupMember::address));
+        List<String> others =
+                others(state.wanted().stream().filter(member -> !isSelf(member)).map(GroupMember::address));
         if (last == null) {
             return withoutLog(state, others);
+        }
+        if (state.wanted().stream()
+                .anyMatch(member ->
+                        member.id().equals(last.id()) && !member.address().equals(settings.address()))) {
+            return moved(state, others);
         }
         OptionalLong behind = files.behind();
         if (behind.isPresent()) {
@@ -80,10 +90,29 @@ public final class Replication {
         return last.next();
     }
 
+    private boolean isSelf(GroupMember member) {
+        return member.name().equals(settings.name());
+    }
+
+    /** Raft knows a member at one address. The former member is replaced as one that has lost its log. */
+    private MemberFiles.@Nullable MemberIdentity moved(GroupState state, List<String> others)
+            throws IOException, SQLException {
+        if (state.wanted().stream().allMatch(this::isSelf)) {
+            new SurvivorRecovery(settings, database).completeOnlyMember();
+            writeDirectly();
+            return null;
+        }
+        LoggerFactory.getLogger(StartProgress.LOGGER)
+                .info(
+                        "this node's address has changed, so it joins the journal's members again. That needs a majority of them"
+                                + " at their known addresses; without one, stop all control nodes and use troupe recover");
+        return join(others);
+    }
+
     /** The only member has all rows in its database, or is founding the group; with others, it must not return under its id. */
     private MemberFiles.@Nullable MemberIdentity withoutLog(GroupState state, List<String> others)
             throws IOException, SQLException {
-        if (state.wanted().stream().allMatch(member -> member.address().equals(settings.address()))) {
+        if (state.wanted().stream().allMatch(this::isSelf)) {
             writeDirectly();
             return null;
         }

@@ -100,7 +100,7 @@ public final class SurvivorRecovery {
             last[1] = entry.index();
         });
         List<GroupMember> others = position.state().wanted().stream()
-                .filter(member -> !member.address().equals(settings.address()))
+                .filter(member -> !member.name().equals(settings.name()))
                 .toList();
         try (MemberChannels channels = new MemberChannels(new RaftOptions(settings), _ -> {})) {
             List<String> answering = others.parallelStream()
@@ -148,6 +148,16 @@ public final class SurvivorRecovery {
         }
         files.others(List.of());
         return new Recovered(revision, lastWrite, (era + 1) * Continuity.ERA);
+    }
+
+    /** Applies what the database of a group's only member lacks after a crash. No write is lost, so the era goes on. */
+    void completeOnlyMember() throws IOException, SQLException {
+        files.beginRecovery();
+        applyLog();
+        if (LogPosition.read(database).orElseThrow().state().wanted().size() > 1) {
+            throw new IOException(
+                    "another control node joined just before this one's address changed: run troupe recover");
+        }
     }
 
     private long applyLog() throws IOException, SQLException {

@@ -14,6 +14,7 @@ import dev.troupe.persistence.journal.EntryCodec;
 import dev.troupe.persistence.journal.JournalException;
 import dev.troupe.persistence.replication.raft.MemberChannels;
 import dev.troupe.persistence.replication.raft.RaftOptions;
+import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.Recorder;
@@ -22,8 +23,6 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,14 +78,6 @@ class ITMembers {
                 .asText();
     }
 
-    private void remove(String name) {
-        assertThat(members.group("a").canSpare(members.group(name).self())).isTrue();
-        assertThat(members.group("a")
-                        .decide(new LogCommand.Remove(members.group(name).self())))
-                .isTrue();
-        members.awaitExit(name);
-    }
-
     @Test
     @Order(1)
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // for a million rows
@@ -117,8 +108,8 @@ class ITMembers {
         members.start("e");
         members.awaitRoles(5, 0);
         assertThat(members.differences("e", 5)).isEmpty();
-        remove("e");
-        remove("d");
+        members.remove("e");
+        members.remove("d");
         members.awaitRoles(3, 0);
         done.countDown();
 
@@ -175,7 +166,7 @@ class ITMembers {
             await(name + " purges")
                     .atMost(TestMembers.PATIENCE)
                     .ignoreExceptions()
-                    .until(() -> !isInLog(name, "meanwhile"));
+                    .until(() -> !members.isInLog(name, "meanwhile"));
             await().untilAsserted(() -> assertThat(members.query(name, "SELECT swept FROM troupe_history"))
                     .containsExactly("" + compacted));
         }
@@ -200,19 +191,6 @@ class ITMembers {
         assertThat(members.differences("c", 3)).isEmpty();
     }
 
-    private boolean isInLog(String name, String text) throws IOException {
-        try (Stream<Path> files = Files.walk(members.settings(name).directory())) {
-            for (Path file : files.filter(
-                            each -> String.valueOf(each.getFileName()).startsWith("log_"))
-                    .toList()) {
-                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     @Test
     @Order(4)
     void aMemberThatHasLostItsLogJoinsUnderANewId() throws Exception {
@@ -231,6 +209,24 @@ class ITMembers {
                 .contains(members.group("a").self())
                 .doesNotContain(before);
         assertThat(members.differences("a", 3)).isEmpty();
+    }
+
+    @Test
+    @Order(4)
+    void aMemberWhoseAddressChangesReplacesItself() throws Exception {
+        String before = members.group("c").self();
+        long revision = members.node("c").put(map("moving"), "x").revision();
+        members.stop("c");
+        members.move("c");
+        members.start("c");
+        members.awaitRoles(3, 0);
+        assertThat(members.group("b").roles().voters()).doesNotContain(before);
+        assertThat(members.group("b").state().wanted())
+                .extracting(GroupMember::address)
+                .contains(members.settings("c").address())
+                .hasSize(3);
+        assertThat(members.node("c").put(map("moving"), "y").revision()).isEqualTo(revision + 1);
+        assertThat(members.differences("c", 3)).isEmpty();
     }
 
     @Test
@@ -272,7 +268,7 @@ class ITMembers {
         assertThat(members.group("a").roles().listeners()).containsExactly(listener);
         assertThat(value("f", map("joining"))).isEqualTo("a listener");
         assertThat(members.differences("f", 4)).isEmpty();
-        remove("f");
+        members.remove("f");
         members.awaitRoles(3, 0);
     }
 
@@ -372,6 +368,17 @@ class ITMembers {
         assertThat(value(survivor, map("uncommitted"))).isEqualTo("x");
         assertThat(alone.put(map("new-era"), "x").revision()).isGreaterThan(Continuity.ERA);
         theLostMembersCannotReach(survivor, lost);
+        theOnlyMemberMovesWithAllItsWrites(survivor);
+    }
+
+    private void theOnlyMemberMovesWithAllItsWrites(String name) throws Exception {
+        long revision = members.node(name).put(map("before-move"), "x").revision();
+        EmbeddedPostgres.killRunning(members.settings(name).directory().resolveSibling(""));
+        members.awaitExit(name);
+        members.move(name);
+        TestNode moved = members.start(name);
+        assertThat(moved.persistence().group()).isEmpty();
+        assertThat(moved.put(map("after-move"), "x").revision()).isEqualTo(revision + 1);
     }
 
     private void theLostMembersCannotReach(String survivor, List<String> lost) throws Exception {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.persistence.database.EmbeddedSettings;
+import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
@@ -15,6 +16,7 @@ import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.VerificationResult;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 
 /** Control nodes' journals in this JVM, each with its own embedded database, and with real entities. */
@@ -86,6 +89,12 @@ final class TestMembers implements AutoCloseable {
                 }
             }
         });
+    }
+
+    /** Gives a stopped node's log another address. */
+    void move(String name) {
+        ports.put("former-" + port(name), port(name));
+        ports.remove(name);
     }
 
     static boolean isFree(int port) {
@@ -204,5 +213,24 @@ final class TestMembers implements AutoCloseable {
     public void close() {
         List.copyOf(running.keySet()).parallelStream().forEach(this::stop);
         TestDatabase.delete(root);
+    }
+
+    boolean isInLog(String name, String text) throws IOException {
+        try (Stream<Path> files = Files.walk(settings(name).directory())) {
+            for (Path file : files.filter(
+                            each -> String.valueOf(each.getFileName()).startsWith("log_"))
+                    .toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    void remove(String name) {
+        assertThat(group("a").canSpare(group(name).self())).isTrue();
+        assertThat(group("a").decide(new LogCommand.Remove(group(name).self()))).isTrue();
+        awaitExit(name);
     }
 }

@@ -109,6 +109,27 @@ public record PodInfo(
                 "reserved-" + uid(), header.labels(), header.owners(), header.terminating(), header.nodeName()));
     }
 
+    /** A copy as the scheduler would get it from the pod's controller. */
+    PodInfo unbound() {
+        return new PodInfo(
+                object,
+                "",
+                finished,
+                gated,
+                schedulerName,
+                rank,
+                requests,
+                tolerations,
+                nodeSelector,
+                requiredTerms,
+                preferred,
+                hostPorts,
+                affinity,
+                spread,
+                claims,
+                refusal);
+    }
+
     private PodInfo with(ObjectHeader header) {
         return new PodInfo(
                 new StoredObject(object.key(), object.revision(), header, NO_TEXT),

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Selects a node for a pod: applies the filters, then takes the best score, or a random one of the best nodes. In a
@@ -62,6 +63,22 @@ public final class SchedulingCycle {
         if (found == 1) {
             return fitting[0];
         }
+        score(pod, nodes, found);
+        return best(found);
+    }
+
+    /** The indices of all nodes that {@link #pick} could select. */
+    List<Integer> equallyBest(PodInfo pod, NodeTable nodes) {
+        int found = filter(pod, nodes);
+        score(pod, nodes, found);
+        long highest = Arrays.stream(totals, 0, found).max().orElse(0);
+        return IntStream.range(0, found)
+                .filter(i -> totals[i] == highest)
+                .mapToObj(i -> fitting[i])
+                .toList();
+    }
+
+    private void score(PodInfo pod, NodeTable nodes, int found) {
         Arrays.fill(totals, 0, found, 0);
         for (int i = 0; i < scores.size(); i++) {
             Score score = scores.get(i);
@@ -69,7 +86,6 @@ public final class SchedulingCycle {
                 add(score.prepare(pod, nodes), weights[i], pod, nodes, found);
             }
         }
-        return best(found);
     }
 
     /** Whether the pod can run on the node with this index. */

@@ -52,6 +52,16 @@ public record NodeConfig(
         return pki.resolveSibling("manifests");
     }
 
+    /** Exists from a change of a control node's address until all workers know the new one. */
+    public Path movedFile() {
+        return data.resolve("moved");
+    }
+
+    /** Where a worker stores the addresses that control nodes have reported. */
+    public Path controlNodesFile() {
+        return data.resolve("control-nodes");
+    }
+
     /** Exists, beside the ready file, while the whole cluster is being stopped, and not only this node. */
     public Path downFile() {
         return readyFile.resolveSibling("down");

@@ -3,6 +3,7 @@ package dev.troupe.api.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A volume in the spec of a pod. */
@@ -29,5 +30,14 @@ public final class VolumeView {
     /** Of {@code ephemeral}. */
     public ObjectNode copyVolumeClaimTemplate() {
         return ViewFields.copyObject(tree.path("ephemeral").path("volumeClaimTemplate"));
+    }
+
+    /** The name of its source, such as {@code emptyDir}, which a volume without one is too. */
+    public String type() {
+        return tree.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(field -> !field.equals("name"))
+                .findFirst()
+                .orElse("emptyDir");
     }
 }

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -54,5 +55,15 @@ public final class HostAddress {
 
     private static String noRoute() {
         return "this machine has no default route; set its address with --apiserver-advertise-address";
+    }
+
+    /** Whether a network device of this machine has this IPv4 address. */
+    public static boolean isOwn(String address) {
+        InetAddress parsed = InetAddress.ofLiteral(address);
+        try {
+            return parsed.isLoopbackAddress() || NetworkInterface.getByInetAddress(parsed) != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read this machine's network devices", e);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.protocol.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import java.util.ArrayList;
@@ -13,8 +14,10 @@ import java.util.List;
  * @param roles {@code control}, {@code worker} or both
  * @param addresses the IP addresses for connections from other nodes, the primary first
  * @param certificateRequest PKCS#10 in PEM; the private key stays on the machine
+ * @param certificate PEM; the one that a node whose address changes has for the request's key. Empty for a new machine
  */
-public record JoinRequest(String name, List<String> roles, List<String> addresses, String certificateRequest) {
+public record JoinRequest(
+        String name, List<String> roles, List<String> addresses, String certificateRequest, String certificate) {
     /** The path of the HTTP request. */
     public static final String PATH = "/troupe/join";
 
@@ -29,6 +32,11 @@ public record JoinRequest(String name, List<String> roles, List<String> addresse
         addresses = List.copyOf(addresses);
     }
 
+    /** The request of a new machine. */
+    public JoinRequest(String name, List<String> roles, List<String> addresses, String certificateRequest) {
+        this(name, roles, addresses, certificateRequest, "");
+    }
+
     public boolean control() {
         return roles.contains(CONTROL);
     }
@@ -40,12 +48,17 @@ public record JoinRequest(String name, List<String> roles, List<String> addresse
      */
     public static JoinRequest read(JsonNode body) {
         return new JoinRequest(
-                text(body, "name"), texts(body, "roles"), texts(body, "addresses"), text(body, "certificateRequest"));
+                text(body, "name"),
+                texts(body, "roles"),
+                texts(body, "addresses"),
+                text(body, "certificateRequest"),
+                Json.text(body, "certificate"));
     }
 
     /** The body of the request. */
     public JsonNode toJson() {
-        return Json.toTree(this);
+        ObjectNode body = (ObjectNode) Json.toTree(this);
+        return certificate.isEmpty() ? body.without("certificate") : body;
     }
 
     private static String text(JsonNode body, String field) {

@@ -1,0 +1,103 @@
+package dev.troupe.cli.command;
+
+import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.cli.join.AddressChange;
+import dev.troupe.cli.join.ServerAddress;
+import dev.troupe.host.network.HostAddress;
+import dev.troupe.host.process.Subprocess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe change-address}. */
+@Command(
+        name = "change-address",
+        description =
+                "Makes this machine's node use the machine's new address, and restarts it. Its pods and data stay.")
+public final class ChangeAddressCommand implements Callable<Integer> {
+    private static final Set<String> RUNNING = Set.of("active", "activating");
+
+    @Mixin
+    private LayoutOptions where = new LayoutOptions();
+
+    @Parameters(
+            paramLabel = "ADDRESS",
+            arity = "0..1",
+            description =
+                    "The new address (default: the present one if the machine still has it, or that of the default route).")
+    private String address = "";
+
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            description = "On a worker: a token from troupe token create, for its new certificate.")
+    private String token = "";
+
+    @Option(
+            names = "--server",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "On a worker: the control nodes, if it knows none of their addresses.")
+    private List<String> servers = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        AddressChange change = new AddressChange(where.layout());
+        String before = change.present();
+        String after = !address.isEmpty() ? address : HostAddress.isOwn(before) ? before : ofDefaultRoute();
+        if (after.equals(before) && servers.isEmpty()) {
+            System.out.println("The node's address is " + before + " already.");
+            return 0;
+        }
+        change.run(
+                after,
+                servers.stream().map(ServerAddress::parse).toList(),
+                token.isEmpty() ? null : BootstrapToken.parse(token));
+        System.out.println(
+                after.equals(before)
+                        ? "The node connects to " + String.join(", ", servers) + '.'
+                        : "The node's address is " + after + ", and no longer " + before + '.');
+        if (change.isControl()) {
+            System.out.println(
+                    "It tells the workers. Replace the address in your copies of admin.conf, and in DNS or a load balancer.");
+        }
+        if (change.isEndpoint()) {
+            System.out.println(
+                    "It was also the cluster's endpoint: replace it in node.conf and admin.conf of other control nodes.");
+        }
+        restart();
+        return 0;
+    }
+
+    private static String ofDefaultRoute() {
+        try {
+            return HostAddress.ofDefaultRoute();
+        } catch (IllegalArgumentException noRoute) {
+            throw new IllegalArgumentException("name the new address: troupe change-address ADDRESS", noRoute);
+        }
+    }
+
+    /** The unit runs only the node of the usual folder. One that was stopped stays so. */
+    private void restart() throws IOException {
+        boolean ofUnit =
+                where.layout().config().equals(new LayoutOptions().layout().config())
+                        && Files.isDirectory(Path.of("/run/systemd/system"));
+        if (ofUnit
+                && RUNNING.contains(Subprocess.run("systemctl", "is-active", "troupe")
+                        .output()
+                        .strip())) {
+            Subprocess.output("systemctl", "restart", "--no-block", "troupe");
+            System.out.println("The node restarts; see journalctl -u troupe.");
+        } else {
+            System.out.println("It takes effect at the node's next start: systemctl restart troupe");
+        }
+    }
+}

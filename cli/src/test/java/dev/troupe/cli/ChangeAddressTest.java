@@ -1,0 +1,48 @@
+package dev.troupe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code troupe change-address} on the files of a control node. */
+class ChangeAddressTest {
+    @Test
+    void changesAControlNodesFilesAndKeepsTheAdministratorsLines(@TempDir Path root) throws IOException {
+        String etc = "--config-dir=" + root.resolve("etc");
+        assertThat(Terminal.run("change-address", etc).errors()).contains("this machine is no node");
+        Terminal.Outcome made = Terminal.run(
+                "init",
+                etc,
+                "--data-dir=" + Files.createDirectory(root.resolve("data")),
+                "--run-dir=" + root.resolve("run"),
+                "--node-name=k01",
+                "--runtime=simulated",
+                "--ignore-preflight-errors=all",
+                "--apiserver-advertise-address=127.0.0.2");
+        assertThat(made.exitCode()).as(made.errors()).isZero();
+        Path file = root.resolve("etc/node.conf");
+        Files.writeString(file, "# mine\ntroupe.machine.address = 127.0.0.2\n", StandardOpenOption.APPEND);
+        assertThat(Terminal.run("change-address", etc).output()).contains("is 127.0.0.2 already");
+        assertThat(Terminal.run("change-address", etc, "k01").errors()).contains("not an IPv4 address");
+        assertThat(Terminal.run("change-address", etc, "--server=127.0.0.9:1").errors())
+                .contains("is for workers");
+
+        Terminal.Outcome changed = Terminal.run("change-address", etc, "127.0.0.3");
+        assertThat(changed.exitCode()).as(changed.errors()).isZero();
+        Config settings = NodeFile.settings(file);
+        assertThat(settings.getString("troupe.machine.address")).isEqualTo("127.0.0.3");
+        assertThat(settings.getString("pekko.remote.artery.canonical.hostname")).isEqualTo("127.0.0.3");
+        assertThat(settings.getStringList("troupe.node.addresses")).containsExactly("127.0.0.3");
+        assertThat(NodeConfig.from(settings).movedFile()).exists();
+        assertThat(file).content().contains("# mine");
+        assertThat(root.resolve("etc/admin.conf")).content().contains("server: https://127.0.0.3:6443");
+    }
+}
