@@ -1,22 +1,32 @@
 package dev.troupe.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Json;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.database.EmbeddedSettings;
+import dev.troupe.pki.Identity;
 import dev.troupe.server.NodeServer;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 
 /** A running machine that {@code troupe init} made the first node of a cluster, with a separate database. */
 final class FirstNode implements AutoCloseable {
@@ -115,5 +125,23 @@ final class FirstNode implements AutoCloseable {
         postgres.stop();
         LinuxStorage.release(directory); // the tokens of pods that were running
         FileTrees.delete(directory);
+    }
+
+    /** A request to this node's API. */
+    JsonNode send(Identity identity, Path authority, String method, String path, String body) throws Exception {
+        SSLContext tls = identity.tls(Identity.readCertificate(authority), InstantSource.system());
+        try (HttpClient client = HttpClient.newBuilder()
+                .sslContext(tls)
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()) {
+            URI uri = URI.create("https://localhost:" + port + path);
+            return Json.read(client.send(
+                            HttpRequest.newBuilder(uri)
+                                    .header("Content-Type", "application/json")
+                                    .method(method, BodyPublishers.ofString(body))
+                                    .build(),
+                            BodyHandlers.ofString())
+                    .body());
+        }
     }
 }

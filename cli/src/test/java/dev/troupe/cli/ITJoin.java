@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.troupe.api.Json;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
 import dev.troupe.cli.client.Credentials;
@@ -14,25 +13,20 @@ import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pem;
+import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.server.WorkerServer;
 import dev.troupe.server.tracing.TracedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -77,7 +71,7 @@ class ITJoin {
 
     /** The API's user for a certificate. */
     private static JsonNode whoIs(Identity identity, Path authority) throws Exception {
-        return send(
+        return first.send(
                 identity,
                 authority,
                 "POST",
@@ -88,25 +82,7 @@ class ITJoin {
     private static JsonNode asAdministrator(String method, String path, String body) throws Exception {
         Path pki = first.pki("k01");
         Identity administrator = Identity.read(pki.resolve("admin.crt"), pki.resolve("admin.key"));
-        return send(administrator, pki.resolve("ca.crt"), method, path, body);
-    }
-
-    private static JsonNode send(Identity identity, Path authority, String method, String path, String body)
-            throws Exception {
-        SSLContext tls = identity.tls(Identity.readCertificate(authority), InstantSource.system());
-        try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(tls)
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()) {
-            URI uri = URI.create("https://localhost:" + first.port + path);
-            return Json.read(client.send(
-                            HttpRequest.newBuilder(uri)
-                                    .header("Content-Type", "application/json")
-                                    .method(method, BodyPublishers.ofString(body))
-                                    .build(),
-                            BodyHandlers.ofString())
-                    .body());
-        }
+        return first.send(administrator, pki.resolve("ca.crt"), method, path, body);
     }
 
     @Test
@@ -213,6 +189,57 @@ class ITJoin {
         } finally {
             worker.stop();
         }
+    }
+
+    private static Terminal.Outcome changeAddress(String name, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("change-address", "--config-dir=" + first.etc(name)));
+        command.addAll(List.of(arguments));
+        return Terminal.run(command);
+    }
+
+    private static void awaitAddress(String name, String address) {
+        await().atMost(TIMEOUT)
+                .until(
+                        () -> asAdministrator("GET", "/api/v1/nodes/" + name, "")
+                                .at("/status/addresses/0/address")
+                                .asText(),
+                        address::equals);
+    }
+
+    @Test
+    void aWorkerChangesItsAddressWithAToken() throws Exception {
+        assertThat(join("k20", "127.0.0.20", workerCommand()).exitCode()).isZero();
+        Path file = first.etc("k20").resolve("node.conf");
+        Files.writeString(file, "# mine\ntroupe.machine.address = 127.0.0.20\n", StandardOpenOption.APPEND);
+        String token = "--token=" + workerCommand().get(workerCommand().indexOf("--token") + 1);
+        WorkerServer worker = WorkerServer.start(first.configuration("k20"));
+        try {
+            awaitAddress("k20", "127.0.0.20");
+            String before = Files.readString(file);
+            assertThat(changeAddress("k20", "127.0.0.21").errors()).contains("add --token");
+            assertThat(changeAddress("k20", "k20", token).errors()).contains("not an IPv4 address");
+            assertThat(changeAddress("k20", "192.0.2.21", token).errors()).contains("no network device");
+            assertThat(changeAddress("k20", FirstNode.ADDRESS, token).errors()).contains("belongs to another node");
+            assertThat(file).hasContent(before);
+            Terminal.Outcome changed = changeAddress("k20", "127.0.0.21", token);
+            assertThat(changed.exitCode()).as(changed.errors()).isZero();
+        } finally {
+            worker.stop();
+        }
+        assertThat(file).content().contains("# mine");
+        X509Certificate authority = Identity.readCertificate(first.pki("k20").resolve("ca.crt"));
+        assertThat(NodeIdentity.addresses(
+                        new WorkerIdentity(first.pki("k20"), authority).get().certificate()))
+                .containsExactly("127.0.0.21");
+        worker = WorkerServer.start(first.configuration("k20"));
+        try {
+            awaitAddress("k20", "127.0.0.21");
+        } finally {
+            worker.stop();
+        }
+        assertThat(changeAddress("k20", "--server=127.0.0.22:7").exitCode()).isZero();
+        assertThat(first.configuration("k20").getStringList("troupe.worker.servers"))
+                .containsExactly("127.0.0.22:7");
     }
 
     @Test

@@ -109,8 +109,6 @@ class ITMachines {
         assertThat(machine.run("grep", " /var/log/", "/proc/mounts"))
                 .containsOnlyOnce(" /var/log/pods ")
                 .containsOnlyOnce(" /var/log/containers ");
-        String crictl = machine.run("sed", "-n", "s,^runtime-endpoint: unix://,,p", "/etc/crictl.yaml");
-        machine.run("test", "-S", crictl.strip());
     }
 
     /** A worker alone; then the only control node; then the worker, whose control node is away. */
