@@ -111,7 +111,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
     }
 
     /** Starts a node's own endpoint, and publishes it. */
-    void startEndpoint(String name) {
+    KubeletServer startEndpoint(String name) {
         KubeletServer endpoint = KubeletServer.start(
                         "127.0.0.1",
                         certificates(name).open().link(),
@@ -129,6 +129,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
         status.putArray("addresses").addObject().put("type", "InternalIP").put("address", "127.0.0.1");
         status.putObject("daemonEndpoints").putObject("kubeletEndpoint").put("Port", endpoint.port());
         cluster.create(node);
+        return endpoint;
     }
 
     /** Starts another one; returns its address. */
