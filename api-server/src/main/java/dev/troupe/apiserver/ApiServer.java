@@ -5,6 +5,7 @@ import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.limit.RequestLimits;
+import dev.troupe.authentication.AuthorityWatch;
 import dev.troupe.authentication.ClientCertificates;
 import dev.troupe.authentication.Tls;
 import dev.troupe.controller.ReconcileLoop;
@@ -97,13 +98,17 @@ public final class ApiServer {
         });
         ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
         Wiring wiring = new Wiring(settings, ports, auditor == null ? AuditAnnotations.NONE : auditor, workers, vertx);
-        ClientCertificates certificates =
-                new ClientCertificates(ports.pki().authority().self().certificate(), ports.clock());
+        ClientCertificates certificates = new ClientCertificates(ports.pki().trusted(), ports.clock());
         HttpServerOptions options = options(settings, ports, certificates);
+        AuthorityWatch authorities = new AuthorityWatch(certificates, wiring.revoked());
         AtomicInteger port = new AtomicInteger();
         return vertx.deployVerticle(
                         () -> new Listener(
-                                options, wiring.handler(certificates, connections, flows, auditor), connections, port),
+                                options,
+                                wiring.handler(certificates, connections, flows, auditor),
+                                connections,
+                                authorities,
+                                port),
                         new DeploymentOptions().setInstances(settings.eventLoops()))
                 .map(deployed -> {
                     LOG.info(
@@ -134,8 +139,7 @@ public final class ApiServer {
             ApiServerSettings settings, ApiServerPorts ports, ClientCertificates certificates) {
         HttpServerOptions options = new HttpServerOptions();
         Pki pki = ports.pki();
-        // Machines that join know only the hash of the CA's key, and read its certificate from this chain.
-        Tls.showWithAuthority(options, pki.serverFile(), pki.authority().self().certificate(), settings.nativeTls());
+        Tls.showWithIssuers(options, pki.serverFile(), pki::issuers, settings.nativeTls());
         return WebSockets.allow(options)
                 .setHost(settings.host())
                 // Verticles share a free port only if they request the same negative number.
@@ -192,9 +196,16 @@ public final class ApiServer {
         private final HttpServerOptions options;
         private final ApiHandler handler;
         private final Connections connections;
+        private final AuthorityWatch authorities;
         private final AtomicInteger port;
 
-        Listener(HttpServerOptions options, ApiHandler handler, Connections connections, AtomicInteger port) {
+        Listener(
+                HttpServerOptions options,
+                ApiHandler handler,
+                Connections connections,
+                AuthorityWatch authorities,
+                AtomicInteger port) {
+            this.authorities = authorities;
             this.options = options;
             this.handler = handler;
             this.connections = connections;
@@ -216,6 +227,7 @@ public final class ApiServer {
             listening
                     .<Void>map(server -> {
                         port.set(server.actualPort());
+                        authorities.follow(vertx, server, options);
                         return null;
                     })
                     .onComplete(started);

@@ -240,4 +240,8 @@ final class Wiring {
                 flows,
                 auditor);
     }
+
+    RevokedCertificates revoked() {
+        return revoked;
+    }
 }

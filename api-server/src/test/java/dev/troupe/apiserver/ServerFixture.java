@@ -227,11 +227,7 @@ public final class ServerFixture implements AutoCloseable {
                 List.of(address),
                 NodeIdentity.Role.CONTROL,
                 Instant.now());
-        return new NodeTrust(
-                name,
-                () -> identity,
-                cluster.authority().self().certificate(),
-                new NodeAccessSettings(0, connectTimeout, true));
+        return new NodeTrust(name, () -> identity, cluster.trusted(), new NodeAccessSettings(0, connectTimeout, true));
     }
 
     public static ObjectNode namespace(String name) {

@@ -14,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The encrypted backups of one cluster in a place. Other clusters have other folders there. */
 public final class Archive implements AutoCloseable {
+    private static final String AUTHORITIES = "ca";
+
     private final BackupPlace place;
     private final Store store;
     private final BackupKey key;
@@ -137,10 +140,41 @@ public final class Archive implements AutoCloseable {
         }
     }
 
-    /** The CA and the configuration at the time of a full backup. */
+    /** The configuration at the time of a full backup, with the newest CA: nodes accept no other, and an earlier one may have leaked. */
     ClusterFiles clusterFiles(BackupFile full) throws IOException {
+        ClusterFiles files = clusterFiles(BackupFile.clusterPath(full.time()));
+        int newest = newestAuthority();
+        return newest == 0 ? files : files.with(clusterFiles(authorityPath(newest)));
+    }
+
+    /** Adds the files of a CA that has replaced the first one, unless they are the newest here. */
+    void addAuthority(Spool spool, byte[] encoded) throws IOException {
+        int newest = newestAuthority();
+        if (newest == 0
+                || !Arrays.equals(encoded, clusterFiles(authorityPath(newest)).encode())) {
+            put(spool, out -> {
+                out.write(encoded);
+                return Optional.of(authorityPath(newest + 1));
+            });
+        }
+    }
+
+    /** 0 if there is none. */
+    private int newestAuthority() throws IOException {
+        return store.list(folder + AUTHORITIES, "").stream()
+                .filter(name -> name.matches("\\d{1,9}\\.json\\.age"))
+                .mapToInt(name -> Integer.parseInt(name.substring(0, name.indexOf('.'))))
+                .max()
+                .orElse(0);
+    }
+
+    private static String authorityPath(int number) {
+        return AUTHORITIES + '/' + number + ".json.age";
+    }
+
+    private ClusterFiles clusterFiles(String path) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        read(BackupFile.clusterPath(full.time()), content);
+        read(path, content);
         return ClusterFiles.decode(content.toByteArray());
     }
 

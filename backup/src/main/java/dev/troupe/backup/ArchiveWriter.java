@@ -2,12 +2,16 @@ package dev.troupe.backup;
 
 import dev.troupe.persistence.history.BackupSource;
 import dev.troupe.persistence.journal.Continuity;
+import dev.troupe.pki.CaFiles;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,6 +40,9 @@ final class ArchiveWriter {
     private volatile boolean expiryDue = true;
     private volatile boolean superseded;
     private Instant nextCheck = Instant.MIN;
+
+    /** The files of the CA that the archive is known to have. */
+    private byte[] authority = new byte[0];
 
     ArchiveWriter(Archive archive, BackupSource journal, Spool spool, BackupSettings settings, InstantSource clock) {
         this.archive = archive;
@@ -70,9 +77,25 @@ final class ArchiveWriter {
         fullBackup.lock();
         try {
             BackupFile newest = newestFull(head).orElse(null);
+            synchronized (this) {
+                authority = new byte[0]; // its file may have vanished
+                addAuthority();
+            }
             return newest == null || isDue(newest) || hasLostChanges(newest) ? backUp() : newest;
         } finally {
             fullBackup.unlock();
+        }
+    }
+
+    /** A rotation of the CA must not wait for the next full backup: workers refuse a control node with the old one. */
+    private synchronized void addAuthority() throws IOException {
+        Path pki = settings.node().pki();
+        if (Files.exists(pki.resolve(CaFiles.FIRST_KEY))) {
+            byte[] present = ClusterFiles.ofAuthority(pki).encode();
+            if (!Arrays.equals(present, authority)) {
+                archive.addAuthority(spool, present);
+                authority = present;
+            }
         }
     }
 
@@ -143,6 +166,7 @@ final class ArchiveWriter {
         if (shipped == 0 || superseded) {
             shipped = resume(head);
         }
+        addAuthority();
         long after = shipped;
         if (after > 0 && after >= head) {
             return;

@@ -5,13 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.encryption.KeyEncryptionKey;
+import dev.troupe.pki.CaFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ public final class ClusterFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFiles.class);
     private static final String FORMAT = "troupe-cluster";
     private static final String CA_KEY = "pki/ca.key";
+    private static final String FIRST_KEY = "pki/" + CaFiles.FIRST_KEY;
     private static final String CA = "pki/ca.crt";
     private static final long MAX_BYTES = 8 << 20;
 
@@ -47,12 +49,9 @@ public final class ClusterFiles {
 
     /** Reads those of this node. A local cluster has only the keys, because {@code troupe up} writes its configuration. */
     static ClusterFiles read(BackupSettings.Node node) throws IOException {
-        SortedMap<String, byte[]> files = new TreeMap<>();
-        files.put(CA, Files.readAllBytes(node.pki().resolve("ca.crt")));
-        files.put(CA_KEY, Files.readAllBytes(node.pki().resolve("ca.key")));
-        byte[] secretsKey = Files.readAllBytes(node.secretsKey());
-        if (!Arrays.equals(secretsKey, files.get(CA_KEY))) {
-            files.put(SECRETS_KEY, secretsKey);
+        SortedMap<String, byte[]> files = ofAuthority(node.pki()).files;
+        if (!Files.isSameFile(node.secretsKey(), node.pki().resolve(CaFiles.KEY))) {
+            files.put(SECRETS_KEY, CaFiles.lastingKey(node.secretsKey()).getBytes(StandardCharsets.UTF_8));
         }
         Path folder = node.pki().resolveSibling("");
         if (Files.exists(folder.resolve(NODE_CONF))) {
@@ -60,6 +59,23 @@ public final class ClusterFiles {
             addConfiguration(folder, node, files);
         }
         return new ClusterFiles(files);
+    }
+
+    /** Only the CA. The order is the reverse of a rotation's writes, so the result is complete also while one runs. */
+    static ClusterFiles ofAuthority(Path pki) throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        files.put(CA, Files.readAllBytes(pki.resolve(CaFiles.CERTIFICATE)));
+        files.put(CA_KEY, Files.readAllBytes(pki.resolve(CaFiles.KEY)));
+        CaFiles.ofRotations(pki)
+                .forEach((name, text) -> files.put("pki/" + name, text.getBytes(StandardCharsets.UTF_8)));
+        return new ClusterFiles(files);
+    }
+
+    /** These files, replaced by the others where those have one. */
+    ClusterFiles with(ClusterFiles others) {
+        SortedMap<String, byte[]> all = new TreeMap<>(files);
+        all.putAll(others.files);
+        return new ClusterFiles(all);
     }
 
     private static void addConfiguration(Path folder, BackupSettings.Node node, Map<String, byte[]> files)
@@ -120,7 +136,7 @@ public final class ClusterFiles {
 
     /** The name of the file with the key that encrypts the keys of Secrets. */
     public String secretsKey() {
-        return has(SECRETS_KEY) ? SECRETS_KEY : CA_KEY;
+        return has(SECRETS_KEY) ? SECRETS_KEY : has(FIRST_KEY) ? FIRST_KEY : CA_KEY;
     }
 
     KeyEncryptionKey keyEncryptionKey() throws IOException {
@@ -135,7 +151,9 @@ public final class ClusterFiles {
                 DurableFiles.createDirectories(Objects.requireNonNull(path.getParent()));
                 DurableFiles.write(
                         path,
-                        file.getKey().equals(CA) ? DurableFiles.Access.READABLE : DurableFiles.Access.PRIVATE,
+                        file.getKey().matches("pki/.*\\.crt")
+                                ? DurableFiles.Access.READABLE
+                                : DurableFiles.Access.PRIVATE,
                         file.getValue());
             }
         }

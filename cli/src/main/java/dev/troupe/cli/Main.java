@@ -5,6 +5,7 @@ import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
 import dev.troupe.cli.aotcache.TrainRunCommand;
 import dev.troupe.cli.command.BackupCommand;
+import dev.troupe.cli.command.CaCommand;
 import dev.troupe.cli.command.ChangeAddressCommand;
 import dev.troupe.cli.command.ChaosCommand;
 import dev.troupe.cli.command.CheckCommand;
@@ -85,6 +86,7 @@ public sealed class Main implements Runnable {
                 JoinCommand.class,
                 TokenCommand.class,
                 UserCommand.class,
+                CaCommand.class,
                 ChangeAddressCommand.class,
                 ResetCommand.class,
                 NodeRunCommand.class,

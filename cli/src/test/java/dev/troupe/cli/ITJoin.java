@@ -9,6 +9,7 @@ import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.TokenAdministration;
+import dev.troupe.pki.Authorities;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
@@ -228,8 +229,9 @@ class ITJoin {
         }
         assertThat(file).content().contains("# mine");
         X509Certificate authority = Identity.readCertificate(first.pki("k20").resolve("ca.crt"));
-        assertThat(NodeIdentity.addresses(
-                        new WorkerIdentity(first.pki("k20"), authority).get().certificate()))
+        assertThat(NodeIdentity.addresses(new WorkerIdentity(first.pki("k20"), Authorities.of(authority))
+                        .get()
+                        .certificate()))
                 .containsExactly("127.0.0.21");
         worker = WorkerServer.start(first.configuration("k20"));
         try {

@@ -96,8 +96,8 @@ class CertificateYearTest {
                             Duration.ofMillis(50),
                             Duration.ofSeconds(10),
                             left -> renewals.incrementAndGet())) {
-                CertificateRenewal renewal = new CertificateRenewal(
-                        "w1", identity, control.pki().authority().self().certificate(), plane);
+                CertificateRenewal renewal =
+                        new CertificateRenewal("w1", identity, control.pki().trusted(), plane);
                 hears(control, plane, "first");
                 int renewed = 0;
                 for (int step = 0; step < STEPS; step++) {

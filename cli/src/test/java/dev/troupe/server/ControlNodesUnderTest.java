@@ -173,12 +173,12 @@ final class ControlNodesUnderTest implements AutoCloseable {
         Path folder = directory.resolve(name);
         NodeIdentity.open(
                 folder, pki.authority(), name, List.of("127.0.0.1"), NodeIdentity.Role.WORKER, clock.instant());
-        return new WorkerIdentity(folder, pki.authority().self().certificate());
+        return new WorkerIdentity(folder, pki.trusted());
     }
 
     /** TLS with that certificate. */
     NodeTlsContext tls(Supplier<Identity> identity) {
-        return new NodeTlsContext(identity, pki.authority().self().certificate(), clock);
+        return new NodeTlsContext(identity, pki.trusted(), clock);
     }
 
     /** Creates a pod on that node. */

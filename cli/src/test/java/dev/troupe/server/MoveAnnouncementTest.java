@@ -38,7 +38,7 @@ class MoveAnnouncementTest {
             new MoveAnnouncement(
                             control.node(),
                             6443,
-                            () -> link.identity().get().tls(link.authority(), InstantSource.system()),
+                            () -> link.identity().get().tls(link.authorities(), InstantSource.system()),
                             nodes.cluster)
                     .start(end);
 

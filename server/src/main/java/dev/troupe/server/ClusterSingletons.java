@@ -11,7 +11,6 @@ import dev.troupe.certificates.CertificateSigner;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.cluster.membership.LivenessInterceptor;
 import dev.troupe.cluster.nodelifecycle.TerminatedPods;
-import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
@@ -116,14 +115,15 @@ final class ClusterSingletons {
         started.once("clusterrole-aggregation", ClusterRoleAggregation.create(parts));
         started.once("flow-schema-controller", FlowSchemaController.create(parts));
         started.once("admission-policy-status", PolicyStatusController.create(parts, kinds));
-        String authority = Pem.certificate(pki.authority().self().certificate());
+        Supplier<String> authority =
+                () -> CaRotationAgent.published(pki.trusted(), feed).pem();
         started.once("service-account-keys", KeyRotation.create(parts, control.cipher(), KeySchedule.from(config)));
         started.once(
                 "service-account-tokens",
                 TokenSecretController.create(parts, control.accounts().issuer(), authority));
         started.once("root-ca-publisher", RootCaPublisher.create(parts, authority));
         started.once("front-proxy-certificate", FrontProxyCertificate.create(parts, authority, control.cipher()));
-        started.once("certificate-signer", CertificateSigner.create(parts, pki.authority(), control.authorizer()));
+        started.once("certificate-signer", CertificateSigner.create(parts, pki::authority, control.authorizer()));
         quotas.connect(started.once(
                 "resource-quota", QuotaLedger.create(parts, kinds, () -> started.lastCharge(quotas, clock))));
         started.once("event-expiry", EventExpiry.create(parts));

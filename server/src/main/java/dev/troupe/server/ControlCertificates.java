@@ -7,6 +7,9 @@ import dev.troupe.authentication.RevocationList;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.CertificateMetrics;
+import dev.troupe.pki.AuthorityFile;
+import dev.troupe.pki.CaFiles;
+import dev.troupe.pki.CaRotation;
 import dev.troupe.pki.IdentityFile;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
@@ -72,19 +75,21 @@ record ControlCertificates(
     Shown open() {
         Pki pki = opener.apply(clock.instant());
         try {
-            NodeIdentity.open(
-                    identities,
-                    pki.authority(),
-                    node.name(),
-                    List.of(node.address()),
-                    NodeIdentity.Role.CONTROL,
-                    clock.instant());
+            Pki.withLock(
+                    node.pki(),
+                    () -> NodeIdentity.open(
+                            identities,
+                            pki.authority(),
+                            node.name(),
+                            List.of(node.address()),
+                            NodeIdentity.Role.CONTROL,
+                            clock.instant()));
             return new Shown(
                     pki,
                     new NodeTrust(
                             node.name(),
                             new IdentityFile(identities.resolve("node.crt"), identities.resolve("node.key")),
-                            pki.authority().self().certificate(),
+                            new AuthorityFile(identities),
                             access));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open this node's certificate in " + identities, e);
@@ -99,8 +104,21 @@ record ControlCertificates(
         Pki.withLock(node.pki(), () -> shared.renew(folder, pki.authority(), clock.instant()));
         Instant end = pki.authority().self().certificate().getNotAfter().toInstant();
         if (end.isBefore(clock.instant().plus(CA_WARNING))) {
-            LOG.warn("the cluster's CA expires on {}, and nothing renews it: the cluster stops working then", end);
+            LOG.warn("the cluster's CA expires on {}, and the cluster stops working then: run troupe ca rotate", end);
         }
+    }
+
+    /**
+     * Does a step of a rotation of the CA in all of this node's files.
+     *
+     * @param keyPem the key of the new CA
+     */
+    void follow(CaRotation rotation, String keyPem) throws IOException {
+        Pki.withLock(node.pki(), () -> {
+            CaFiles.follow(node.pki(), rotation, keyPem);
+            new AuthorityFile(identities).follow(rotation);
+        });
+        renew();
     }
 
     /**

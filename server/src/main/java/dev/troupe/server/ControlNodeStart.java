@@ -264,6 +264,10 @@ final class ControlNodeStart {
     private void keepRunning(ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api)
             throws IOException {
         certificates.keep(system, layer.feed());
+        ControlCaRotation rotation =
+                new ControlCaRotation(certificates, layer.access().cipher(), layer.objects(), clock);
+        new CaRotationAgent(node.name(), rotation, layer.feed(), layer.objects(), clock)
+                .start(system.getWhenTerminated());
         ApiVirtualIp.start(
                 system,
                 sharedAddress,
@@ -273,12 +277,13 @@ final class ControlNodeStart {
                 () -> api.drain(sharedAddress));
         URI server = URI.create("https://" + node.address() + ':' + api.port());
         Supplier<RestClient> clients =
-                AddOns.clients(server, member.certificates().pki().authority(), clock);
+                () -> AddOns.clients(server, member.certificates().pki().authority(), clock)
+                        .get();
         new AddOns(node.manifests(), node.name(), clients, layer.controllers().events(), clock)
                 .start(system.getWhenTerminated());
         BackupSetup.start(system, backups, layer);
         NodeTrust link = member.certificates().link();
-        new MoveAnnouncement(node, api.port(), () -> link.identity().get().tls(link.authority(), clock), layer.feed())
+        new MoveAnnouncement(node, api.port(), () -> link.identity().get().tls(link.authorities(), clock), layer.feed())
                 .start(system.getWhenTerminated());
     }
 

@@ -9,6 +9,7 @@ import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.join.NodeJoinHandler;
 import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.join.NodeCredentials;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The parts of this node that handle the joining of machines, and the settings from its own joining. */
 record NodeJoinSetup(
@@ -62,13 +64,22 @@ record NodeJoinSetup(
                         node.name(),
                         node.address(),
                         node.podSubnet(),
-                        () -> forControlNode(pki.authority().self().keyPem(), failover),
-                        pki.authority(),
+                        () -> forControlNode(pki.authority().self().keyPem(), failover)
+                                .withAuthorityFiles(authorityFiles()),
+                        pki::authority,
                         NodeIdentity.alternativeNames(pki.server().certificate()),
                         layer.objects(),
                         layer.feed(),
                         layer.events(),
                         clock));
+    }
+
+    private Map<String, String> authorityFiles() {
+        try {
+            return CaFiles.ofRotations(node.pki());
+        } catch (IOException e) {
+            throw ApiException.internal(node.name() + " cannot read the files of its CA: " + Failures.text(e));
+        }
     }
 
     private NodeCredentials.Control forControlNode(String authorityKey, Failover failover) {

@@ -26,6 +26,7 @@ import dev.troupe.node.server.KubeletServer;
 import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
@@ -104,6 +105,9 @@ final class NodeRuntime {
                 .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
                 .withValue(
                         "annotations." + ConfigUtil.quoteString(ExclusivePods.NODE_ANNOTATION),
+                        ConfigValueFactory.fromAnyRef("true"))
+                .withValue(
+                        "annotations." + ConfigUtil.quoteString(CaRotationKeys.SUPPORT_ANNOTATION),
                         ConfigValueFactory.fromAnyRef("true"))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
         IngressSettings ingress = IngressSettings.from(config);

@@ -12,7 +12,7 @@ public interface SharedCertificate {
     SharedCertificate NONE = (_, _, _) -> {};
 
     /**
-     * Renews it if it exists and expires soon.
+     * Renews it if it exists, and expires soon or is of an earlier CA.
      *
      * @param directory contains the directory of the cluster's CA
      */

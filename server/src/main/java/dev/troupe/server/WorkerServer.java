@@ -14,13 +14,12 @@ import dev.troupe.node.remote.RemoteFeed;
 import dev.troupe.node.remote.WorkerLease;
 import dev.troupe.node.server.KubeletServer;
 import dev.troupe.node.server.RemoteReviews;
-import dev.troupe.pki.Identity;
+import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.resource.event.ObjectEventRecorder;
 import dev.troupe.server.settings.NodeConfig;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -65,9 +64,9 @@ public final class WorkerServer {
         NodeConfig node = NodeFolders.close(config);
         InstantSource clock = InstantSource.system();
         Path identities = Path.of(config.getString("troupe.cluster.tls.directory"));
-        X509Certificate authority = Identity.readCertificate(identities.resolve("ca.crt"));
-        WorkerIdentity certificates = new WorkerIdentity(identities, authority);
-        NodeTlsContext tls = new NodeTlsContext(certificates, authority, clock);
+        AuthorityFile authorities = new AuthorityFile(identities);
+        WorkerIdentity certificates = new WorkerIdentity(identities, authorities);
+        NodeTlsContext tls = new NodeTlsContext(certificates, authorities, clock);
         ControlNodeAddresses servers =
                 new ControlNodeAddresses(config.getStringList("troupe.worker.servers"), node.controlNodesFile());
 
@@ -89,12 +88,15 @@ public final class WorkerServer {
                 Behaviors.empty(),
                 "troupe",
                 config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));
-        NodeTrust link = new NodeTrust(node.name(), certificates, authority, NodeAccessSettings.from(config));
+        NodeTrust link = new NodeTrust(node.name(), certificates, authorities, NodeAccessSettings.from(config));
         KubeletServer endpoint =
                 nodeRuntime.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
         endpoint.whenControlNodeMoves(servers::add);
         stopWith(system, endpoint, renewals, control);
-        new CertificateRenewal(node.name(), certificates, authority, control).start(system, clock);
+        CertificateRenewal renewal = new CertificateRenewal(node.name(), certificates, authorities, control);
+        renewal.start(system, clock);
+        CaRotationAgent.Part part = rotation -> renewal.follow(rotation, authorities, clock.instant());
+        new CaRotationAgent(node.name(), part, feed, control.objects(), clock).start(system.getWhenTerminated());
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
         NodeAgentHandle agent = StartStep.run(() ->
                 nodeRuntime.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));

@@ -111,6 +111,7 @@ class ControllerRolesTest {
             // These write with the rights of their server.
             Map.entry("AddOns", List.of()),
             Map.entry("Backups", List.of()),
+            Map.entry("CaRotationAgent", List.of()),
             Map.entry("ApiServiceChecks", List.of()),
             Map.entry("PortCondition", List.of()));
 
@@ -159,7 +160,7 @@ class ControllerRolesTest {
     @Test
     void controllersWorkBeforeAndAfterTheRolesExist() {
         ComponentAuthorizer access = new ComponentAuthorizer(new RbacIndex(cluster), cluster, clock);
-        run(RootCaPublisher.create(access.context(cluster, new RecordedEvents()), "PEM"), "early");
+        run(RootCaPublisher.create(access.context(cluster, new RecordedEvents()), () -> "PEM"), "early");
         cluster.create(object("v1", "Namespace", "", "early"));
         await().until(() -> cluster.find(new ResourceKey(Resources.CONFIG_MAPS, "early", "kube-root-ca.crt"))
                 .isPresent());
@@ -182,7 +183,7 @@ class ControllerRolesTest {
     @Test
     void publishesTheCertificateInNamespaces() {
         cluster.create(object("v1", "Namespace", "", "shop"));
-        run(RootCaPublisher.create(context, "PEM"), "root-ca");
+        run(RootCaPublisher.create(context, () -> "PEM"), "root-ca");
         ResourceKey key = new ResourceKey(Resources.CONFIG_MAPS, "shop", "kube-root-ca.crt");
         await().until(() -> cluster.find(key).isPresent());
         cluster.edit(key, map -> Json.child(map, "data").put("ca.crt", "other"));
@@ -205,7 +206,7 @@ class ControllerRolesTest {
                         context,
                         ServiceAccountTokens.of("test", cluster, ReversingCipher.INSTANCE, clock)
                                 .issuer(),
-                        "PEM"),
+                        () -> "PEM"),
                 "tokens");
         ResourceKey key = new ResourceKey(Resources.SECRETS, "shop", "token");
         await().until(() -> cluster.existing(key).tree().path("data").has("token"));
@@ -233,7 +234,7 @@ class ControllerRolesTest {
         run(
                 CertificateSigner.create(
                         context,
-                        CertificateAuthority.create("test", clock.instant()),
+                        () -> CertificateAuthority.create("test", clock.instant()),
                         new Authorizer(Set.of(), cluster, new RbacIndex(cluster))),
                 "signer");
         ObjectNode request = object("certificates.k8s.io/v1", "CertificateSigningRequest", "", "alice");

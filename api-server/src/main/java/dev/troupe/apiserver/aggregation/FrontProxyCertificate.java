@@ -11,6 +11,7 @@ import dev.troupe.pki.RotationDeadline;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.StoredObject;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -44,7 +46,7 @@ public final class FrontProxyCertificate implements Reconciler<String> {
 
     private final ObjectWriter writer;
     private final InstantSource clock;
-    private final String clientAuthority;
+    private final Supplier<String> clientAuthority;
     private final ControlNodeCipher cipher;
     private final Map<ResourceKey, StoredObject> objects = new HashMap<>();
     private @Nullable Next next;
@@ -52,7 +54,8 @@ public final class FrontProxyCertificate implements Reconciler<String> {
     /** @param from when it is used */
     private record Next(FrontProxy identity, Instant from) {}
 
-    private FrontProxyCertificate(Controller.Context context, String clientAuthority, ControlNodeCipher cipher) {
+    private FrontProxyCertificate(
+            Controller.Context context, Supplier<String> clientAuthority, ControlNodeCipher cipher) {
         this.cipher = cipher;
         this.writer = new ObjectWriter(context, "front-proxy-controller");
         this.clock = context.clock();
@@ -60,17 +63,17 @@ public final class FrontProxyCertificate implements Reconciler<String> {
     }
 
     /**
-     * @param clientAuthority the certificate of the cluster's CA in PEM
+     * @param clientAuthority the cluster's CAs in PEM; they change only with the ConfigMap of a rotation
      * @param cipher protects the key of the certificate
      */
     public static Behavior<ReconcileLoop.Message> create(
-            Controller.Context context, String clientAuthority, ControlNodeCipher cipher) {
+            Controller.Context context, Supplier<String> clientAuthority, ControlNodeCipher cipher) {
         return ReconcileLoop.create(context, new FrontProxyCertificate(context, clientAuthority, cipher));
     }
 
     @Override
     public List<FeedFilter> watched() {
-        return List.of(filter(FrontProxy.SECRET), filter(FrontProxy.CONFIG));
+        return List.of(filter(FrontProxy.SECRET), filter(FrontProxy.CONFIG), CaRotationKeys.filter());
     }
 
     private static FeedFilter filter(ResourceKey key) {
@@ -114,7 +117,7 @@ public final class FrontProxyCertificate implements Reconciler<String> {
                 ? ""
                 : published.tree().path("data").path(FrontProxy.AUTHORITIES).asText();
         String authorities = with(with(before, current), coming == null ? current : coming.identity());
-        ObjectNode wanted = FrontProxy.configuration(clientAuthority, authorities);
+        ObjectNode wanted = FrontProxy.configuration(clientAuthority.get(), authorities);
         if (published == null) {
             return ReconcileResult.of(writer.create(FrontProxy.CONFIG, wanted));
         }

@@ -11,6 +11,7 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.StoredObject;
@@ -46,8 +47,9 @@ final class NodeFeedStream {
             Resources.INGRESS_CLASSES,
             Resources.INGRESSES);
 
-    /** The node's own port must refuse revoked certificates too, and its pods need tokens with a valid signature. */
-    private static final List<ResourceKey> FOR_ALL = List.of(RevocationList.KEY, PublishedTokenKeys.KEY);
+    /** The node's own port must refuse revoked certificates too, its pods need tokens with a valid signature, and it follows rotations of the CA. */
+    private static final List<ResourceKey> FOR_ALL =
+            List.of(RevocationList.KEY, PublishedTokenKeys.KEY, CaRotationKeys.CONFIG_MAP);
 
     /**
      * The number of subscriptions: these resources, namespaces, other nodes' pods, its own pods, and nodes. The initial

@@ -41,7 +41,7 @@ public final class NodeClients {
     public NodeClients(Vertx vertx, NodeTrust link, InstantSource clock) {
         this.vertx = vertx;
         this.link = link;
-        this.trust = new AuthorityTrust(link.authority(), clock);
+        this.trust = new AuthorityTrust(link.authorities(), clock);
         this.clock = clock;
         HttpClientOptions options = new HttpClientOptions();
         secure(options);

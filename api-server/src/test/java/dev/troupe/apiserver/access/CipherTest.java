@@ -46,7 +46,7 @@ final class CipherTest {
         NodeTrust link = server.link(server.pki, "native-" + nativeTls, "127.0.0.1");
         NodeAccessSettings settings = new NodeAccessSettings(0, ServerFixture.CONNECT_TIMEOUT, nativeTls);
         try (OtherNode node = new OtherNode(
-                new NodeTrust(link.name(), link.identity(), link.authority(), settings), server.cluster)) {
+                new NodeTrust(link.name(), link.identity(), link.authorities(), settings), server.cluster)) {
             for (int port : new int[] {server.server.port(), node.endpoint.port()}) {
                 for (String suite : new String[] {
                     "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",

@@ -53,7 +53,7 @@ class FrontProxyCertificateTest {
         cluster.create(secret);
         kit.spawn(FrontProxyCertificate.create(
                 new Controller.Context(cluster, cluster, new RecordedEvents(), clock),
-                "clients",
+                () -> "clients",
                 ReversingCipher.INSTANCE));
         await().until(() ->
                 FrontProxy.isEncrypted(cluster.existing(FrontProxy.SECRET).tree()));
@@ -64,7 +64,7 @@ class FrontProxyCertificateTest {
     void aNewCertificateIsUsedAfterItsAuthorityIsPublished() {
         ActorRef<ReconcileLoop.Message> controller = kit.spawn(FrontProxyCertificate.create(
                 new Controller.Context(cluster, cluster, new RecordedEvents(), clock),
-                "clients",
+                () -> "clients",
                 ReversingCipher.INSTANCE));
         await().until(() -> cluster.find(FrontProxy.CONFIG).isPresent());
         assertThat(Json.text(published(), FrontProxy.AUTHORITIES)).isEqualTo(used().authority());

@@ -1,5 +1,6 @@
 package dev.troupe.authentication;
 
+import dev.troupe.pki.Authorities;
 import dev.troupe.pki.AuthorityTrust;
 import dev.troupe.pki.SubjectName;
 import dev.troupe.protocol.object.UserInfo;
@@ -10,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -25,12 +27,20 @@ import org.bouncycastle.asn1.x500.X500Name;
 public final class ClientCertificates {
     private static final String CLIENT_AUTH_TYPE = "UNKNOWN";
 
-    private final X509Certificate authority;
+    private final Authorities authorities;
     private final AuthorityTrust verifier;
 
     public ClientCertificates(X509Certificate authority, InstantSource clock) {
-        this.authority = authority;
-        this.verifier = new AuthorityTrust(authority, clock);
+        this(Authorities.of(authority), clock);
+    }
+
+    public ClientCertificates(Authorities authorities, InstantSource clock) {
+        this.authorities = authorities;
+        this.verifier = new AuthorityTrust(authorities, clock);
+    }
+
+    Authorities authorities() {
+        return authorities;
     }
 
     /**
@@ -43,7 +53,7 @@ public final class ClientCertificates {
 
     /** The trust manager for the handshake. */
     public TrustManager handshake() {
-        return new AnyCertificate(verifier.getAcceptedIssuers());
+        return new AnyCertificate(verifier);
     }
 
     /** The user of a certificate chain; empty if the chain is not valid at this time. */
@@ -53,7 +63,10 @@ public final class ClientCertificates {
 
     /** As {@link #caller}, with the earliest expiration in the chain. */
     Optional<Certified> certified(Certificate[] chain) {
-        Instant end = authority.getNotAfter().toInstant();
+        Instant end = authorities.certificates().stream()
+                .map(authority -> authority.getNotAfter().toInstant())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
         X509Certificate[] certificates = new X509Certificate[chain.length];
         for (int i = 0; i < chain.length; i++) {
             if (!(chain[i] instanceof X509Certificate certificate)) {
@@ -83,10 +96,10 @@ public final class ClientCertificates {
 
     /** Accepts every client certificate in the handshake; see the class comment for the verification. */
     private static final class AnyCertificate extends X509ExtendedTrustManager {
-        private final X509Certificate[] issuers;
+        private final AuthorityTrust verifier;
 
-        AnyCertificate(X509Certificate[] issuers) {
-            this.issuers = issuers;
+        AnyCertificate(AuthorityTrust verifier) {
+            this.verifier = verifier;
         }
 
         @Override
@@ -117,7 +130,7 @@ public final class ClientCertificates {
 
         @Override
         public X509Certificate[] getAcceptedIssuers() {
-            return issuers.clone();
+            return verifier.getAcceptedIssuers();
         }
     }
 }

@@ -3,12 +3,12 @@ package dev.troupe.authentication;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import io.vertx.core.http.HttpConnection;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Follows the cluster's {@link RevocationList}, and closes the connections of certificates that are added to it, so that
@@ -33,15 +33,20 @@ public final class RevokedCertificates {
         list = change.type() == Change.Type.DELETED
                 ? RevocationList.EMPTY
                 : RevocationList.of(change.object().tree());
-        List<HttpConnection> revoked = new ArrayList<>();
+        close(this::contains);
+    }
+
+    /** Closes the connections with these certificates. */
+    void close(Predicate<ClientCertificates.Certified> refused) {
+        Map<HttpConnection, ClientCertificates.Certified> open;
         synchronized (connections) {
-            connections.forEach((connection, certified) -> {
-                if (contains(certified)) {
-                    revoked.add(connection);
-                }
-            });
+            open = new HashMap<>(connections);
         }
-        revoked.forEach(connection -> connection.shutdown(GRACE_MILLIS, TimeUnit.MILLISECONDS));
+        open.forEach((connection, certified) -> {
+            if (refused.test(certified)) {
+                connection.shutdown(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        });
     }
 
     boolean contains(ClientCertificates.Certified certified) {

@@ -13,6 +13,8 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TCPSSLOptions;
 import io.vertx.core.net.TrustOptions;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,10 +34,13 @@ public final class Tls {
         show(options, new ShownIdentity(identity), nativeTls);
     }
 
-    /** As the other method, but sends the certificate of {@code authority} too, for clients that know only its hash. */
-    public static void showWithAuthority(
-            TCPSSLOptions options, Supplier<Identity> identity, X509Certificate authority, boolean nativeTls) {
-        show(options, new ShownIdentity(identity, authority), nativeTls);
+    /** As the other method, but sends the certificates that {@code issuers} gives too. */
+    public static void showWithIssuers(
+            TCPSSLOptions options,
+            Supplier<Identity> identity,
+            Function<X509Certificate, List<X509Certificate>> issuers,
+            boolean nativeTls) {
+        show(options, new ShownIdentity(identity, issuers), nativeTls);
     }
 
     /** @param authorities the only CAs to trust, as PEM text; empty for the machine's */

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -51,12 +52,13 @@ public final class CertificateSigner implements Reconciler<ResourceKey> {
     private static final Duration LOOK_AGAIN = Duration.ofDays(1);
 
     private final ObjectWriter writer;
-    private final CertificateAuthority authority;
+    private final Supplier<CertificateAuthority> authority;
     private final Authorizer authorizer;
     private final InstantSource clock;
     private final Map<ResourceKey, StoredObject> requests = new HashMap<>();
 
-    private CertificateSigner(Controller.Context context, CertificateAuthority authority, Authorizer authorizer) {
+    private CertificateSigner(
+            Controller.Context context, Supplier<CertificateAuthority> authority, Authorizer authorizer) {
         this.writer = new ObjectWriter(context, "certificate-controller");
         this.authority = authority;
         this.authorizer = authorizer;
@@ -65,7 +67,7 @@ public final class CertificateSigner implements Reconciler<ResourceKey> {
 
     /** @param authorizer tells who may request certificates of nodes without an approval */
     public static Behavior<ReconcileLoop.Message> create(
-            Controller.Context context, CertificateAuthority authority, Authorizer authorizer) {
+            Controller.Context context, Supplier<CertificateAuthority> authority, Authorizer authorizer) {
         return ReconcileLoop.create(context, new CertificateSigner(context, authority, authorizer));
     }
 
@@ -126,7 +128,7 @@ public final class CertificateSigner implements Reconciler<ResourceKey> {
             signer.check(parsed, usages(spec));
             Duration lifetime = Duration.ofSeconds(
                     spec.path("expirationSeconds").asLong(CertificateAuthority.LEAF_LIFETIME.toSeconds()));
-            String certificate = Pem.certificate(signer.sign(authority, parsed, lifetime, now));
+            String certificate = Pem.certificate(signer.sign(authority.get(), parsed, lifetime, now));
             return Json.object()
                     .put(
                             "certificate",

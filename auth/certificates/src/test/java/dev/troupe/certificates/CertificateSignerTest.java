@@ -55,7 +55,7 @@ class CertificateSignerTest {
     private ActorRef<ReconcileLoop.Message> signer() {
         return kit.spawn(CertificateSigner.create(
                 new Controller.Context(cluster, cluster, new RecordedEvents(), clock),
-                CertificateAuthority.create("test", clock.instant()),
+                () -> CertificateAuthority.create("test", clock.instant()),
                 new Authorizer(Set.of("system:masters"), cluster, new RbacIndex(cluster))));
     }
 

@@ -9,36 +9,43 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts certificates of one CA that are valid at the time of the given clock; the JDK's trust managers use only the
+ * Trusts certificates of the given CAs that are valid at the time of the given clock; the JDK's trust managers use only the
  * system clock.
  */
 public final class AuthorityTrust extends X509ExtendedTrustManager {
-    private final X509Certificate authority;
+    private final Authorities authorities;
     private final InstantSource clock;
 
     public AuthorityTrust(X509Certificate authority, InstantSource clock) {
-        this.authority = authority;
+        this(Authorities.of(authority), clock);
+    }
+
+    public AuthorityTrust(Authorities authorities, InstantSource clock) {
+        this.authorities = authorities;
         this.clock = clock;
     }
 
     /** The JDK's trust manager for the current time; its creation takes some microseconds, a handshake hundreds. */
     private X509ExtendedTrustManager verifier() throws CertificateException {
         try {
-            PKIXBuilderParameters parameters =
-                    new PKIXBuilderParameters(Set.of(new TrustAnchor(authority, null)), null);
+            Set<TrustAnchor> anchors = authorities.certificates().stream()
+                    .map(authority -> new TrustAnchor(authority, null))
+                    .collect(Collectors.toSet());
+            PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, null);
             parameters.setRevocationEnabled(false);
             parameters.setDate(Date.from(clock.instant()));
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(new CertPathTrustManagerParameters(parameters));
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException e) {
-            throw new CertificateException("cannot trust the CA " + authority.getSubjectX500Principal(), e);
+            throw new CertificateException("cannot trust the cluster's CA", e);
         }
     }
 
@@ -74,6 +81,6 @@ public final class AuthorityTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return new X509Certificate[] {authority};
+        return authorities.certificates().toArray(X509Certificate[]::new);
     }
 }

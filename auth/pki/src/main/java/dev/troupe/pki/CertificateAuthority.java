@@ -60,21 +60,49 @@ public final class CertificateAuthority {
         KeyPair keys = newKeys();
         X500Name subject = name(commonName, List.of());
         try {
-            JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-            X509v3CertificateBuilder builder = builder(subject, subject, now, CA_LIFETIME, keys.getPublic())
-                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
-                    .addExtension(
-                            Extension.keyUsage,
-                            true,
-                            new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign | KeyUsage.digitalSignature))
-                    .addExtension(
-                            Extension.subjectKeyIdentifier,
-                            false,
-                            identifiers.createSubjectKeyIdentifier(keys.getPublic()));
+            X509v3CertificateBuilder builder = ofAuthority(subject, subject, keys.getPublic(), now);
             return new CertificateAuthority(new Identity(sign(builder, keys.getPrivate()), keys.getPrivate()));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot create a CA", e);
         }
+    }
+
+    private static X509v3CertificateBuilder ofAuthority(X500Name issuer, X500Name subject, PublicKey key, Instant now)
+            throws IOException, GeneralSecurityException {
+        return builder(issuer, subject, now, CA_LIFETIME, key)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                .addExtension(
+                        Extension.keyUsage,
+                        true,
+                        new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign | KeyUsage.digitalSignature))
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
+    }
+
+    /** Signs the name and key of another CA, so that who trusts this one accepts the other's certificates. */
+    public X509Certificate crossSign(X509Certificate other, Instant now) {
+        try {
+            return sign(
+                    ofAuthority(subject(self.certificate()), subject(other), other.getPublicKey(), now)
+                            .addExtension(
+                                    Extension.authorityKeyIdentifier,
+                                    false,
+                                    new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(self.certificate())),
+                    self.key());
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("cannot sign the CA " + other.getSubjectX500Principal(), e);
+        }
+    }
+
+    private static X500Name subject(X509Certificate certificate) {
+        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    }
+
+    /** Whether this CA has signed a certificate. */
+    public boolean hasSigned(X509Certificate certificate) {
+        return Authorities.hasSigned(self.certificate(), certificate);
     }
 
     /** When a CA of this class issued a certificate, in whole seconds. */
@@ -187,8 +215,7 @@ public final class CertificateAuthority {
             PublicKey key,
             Instant now,
             Duration lifetime) {
-        X500Name issuer = X500Name.getInstance(
-                self.certificate().getSubjectX500Principal().getEncoded());
+        X500Name issuer = subject(self.certificate());
         try {
             X509v3CertificateBuilder builder = builder(issuer, subject, now, lifetime, key)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))

@@ -94,9 +94,18 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
 
     /** TLS as client and server that presents this certificate and trusts only certificates of the given CA. */
     public SSLContext tls(X509Certificate authority, InstantSource clock) {
+        return tls(Authorities.of(authority), clock);
+    }
+
+    /** The same for CAs that may change. */
+    public SSLContext tls(Authorities authorities, InstantSource clock) {
+        List<X509Certificate> all = authorities.certificates();
+        X509Certificate issuer = all.size() == 1
+                ? all.getFirst()
+                : authorities.issuerOf(certificate).orElse(all.getFirst());
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keyManagers(authority), new TrustManager[] {new AuthorityTrust(authority, clock)}, null);
+            context.init(keyManagers(issuer), new TrustManager[] {new AuthorityTrust(authorities, clock)}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw unusable(e);

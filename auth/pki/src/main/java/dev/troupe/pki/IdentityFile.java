@@ -31,13 +31,13 @@ public final class IdentityFile implements Supplier<Identity> {
     }
 
     private Read read() throws IOException {
-        Object mark = mark();
+        Object mark = mark(certificate);
         return new Read(Identity.read(certificate, key), mark);
     }
 
     /** A renewal replaces the files, so they differ in more than the modification time. */
-    private Object mark() throws IOException {
-        BasicFileAttributes attributes = Files.readAttributes(certificate, BasicFileAttributes.class);
+    static Object mark(Path file) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         return String.valueOf(attributes.fileKey()) + attributes.lastModifiedTime();
     }
 
@@ -48,7 +48,7 @@ public final class IdentityFile implements Supplier<Identity> {
     public Identity get() {
         Read known = last;
         try {
-            if (!mark().equals(known.mark())) {
+            if (!mark(certificate).equals(known.mark())) {
                 Read next = read();
                 if (NodeIdentity.isPair(next.identity())) {
                     last = next;

@@ -9,15 +9,20 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Writes the kubeconfig file, with which kubectl finds and authenticates to a cluster. {@link KubeconfigContext} reads it. */
 public final class Kubeconfig {
     /** The user entry as {@link #text} and kubectl write it. */
     private static final Pattern USER = Pattern.compile("client-certificate-data: *(\\S+)\\s+client-key-data: *(\\S+)");
+
+    private static final Pattern AUTHORITY = Pattern.compile("certificate-authority-data: *(\\S+)");
 
     private Kubeconfig() {}
 
@@ -36,6 +41,10 @@ public final class Kubeconfig {
      * @param server the URL of the API, {@code https://host:port}
      */
     public static String text(String cluster, String user, String server, X509Certificate authority, Identity client) {
+        return text(cluster, user, server, Authorities.of(authority), client);
+    }
+
+    private static String text(String cluster, String user, String server, Authorities authorities, Identity client) {
         return """
             apiVersion: v1
             kind: Config
@@ -59,7 +68,7 @@ public final class Kubeconfig {
             """.formatted(
                         cluster,
                         server,
-                        base64(Pem.certificate(authority)),
+                        base64(authorities.pem()),
                         base64(client.certificatePem()),
                         base64(client.sec1KeyPem()),
                         user.replace("\\", "\\\\").replace("\"", "\\\""));
@@ -70,11 +79,11 @@ public final class Kubeconfig {
         DurableFiles.write(
                 file,
                 DurableFiles.Access.PRIVATE,
-                text(cluster, server, pki.authority().self(), pki.admin()));
+                text(cluster, cluster + "-admin", server, pki.trusted(), pki.admin()));
     }
 
     /**
-     * Replaces an administrator certificate that is due with the current one, and rewrites an administrator's key that
+     * Replaces an administrator certificate that is due or of the CA before the current one, updates the cluster's CAs, and rewrites an administrator's key that
      * is in PKCS#8 as SEC 1. The rest of the file, and its owner, stay the same.
      *
      * @return whether the file has changed
@@ -82,7 +91,12 @@ public final class Kubeconfig {
     public static boolean renew(Path file, Pki pki, Predicate<X509Certificate> isDue) throws IOException {
         String text = TextFile.read(file);
         Identity admin = pki.admin();
-        String renewed = USER.matcher(text).replaceAll(user -> Matcher.quoteReplacement(renewed(user, admin, isDue)));
+        Authorities trusted = Authorities.of(pki.trusted().certificates());
+        String withUser =
+                USER.matcher(text).replaceAll(user -> Matcher.quoteReplacement(renewed(user, admin, trusted, isDue)));
+        String renewed = AUTHORITY
+                .matcher(withUser)
+                .replaceAll(found -> Matcher.quoteReplacement(withAuthorities(found, trusted)));
         if (renewed.equals(text)) {
             return false;
         }
@@ -104,13 +118,36 @@ public final class Kubeconfig {
         }
     }
 
-    private static String renewed(MatchResult user, Identity admin, Predicate<X509Certificate> isDue) {
+    /** The CAs of other clusters stay, and so do those that the user has added. */
+    private static String withAuthorities(MatchResult entry, Authorities trusted) {
+        try {
+            List<X509Certificate> before = Pem.parseCertificates(decoded(entry.group(1)));
+            if (Collections.disjoint(before, trusted.certificates())) {
+                return entry.group();
+            }
+            Stream<X509Certificate> added = before.stream()
+                    .filter(each -> !each.getSubjectX500Principal().getName().startsWith("CN=" + Pki.CA_NAME));
+            List<X509Certificate> after = Stream.concat(trusted.certificates().stream(), added)
+                    .distinct()
+                    .toList();
+            return after.equals(before)
+                    ? entry.group()
+                    : entry.group().replace(entry.group(1), base64(Pem.certificates(after)));
+        } catch (IllegalArgumentException unreadable) {
+            return entry.group();
+        }
+    }
+
+    private static String renewed(
+            MatchResult user, Identity admin, Authorities trusted, Predicate<X509Certificate> isDue) {
         String certificate = user.group(1);
         String key = user.group(2);
-        if (!isOurs(certificate, admin)) {
+        if (!isOurs(certificate, admin, trusted)) {
             return user.group();
         }
-        return isDue.test(certificate(certificate))
+        X509Certificate shown = certificate(certificate);
+        boolean replaced = !trusted.isCurrent(shown) && trusted.issuerOf(shown).isPresent();
+        return replaced || isDue.test(shown)
                 ? user.group()
                         .replace(certificate, base64(admin.certificatePem()))
                         .replace(key, base64(admin.sec1KeyPem()))
@@ -127,11 +164,13 @@ public final class Kubeconfig {
     }
 
     /** Whether a certificate belongs to the same user and CA. */
-    private static boolean isOurs(String data, Identity admin) {
+    private static boolean isOurs(String data, Identity admin, Authorities trusted) {
         try {
             X509Certificate shown = certificate(data);
             return shown.getSubjectX500Principal().equals(admin.certificate().getSubjectX500Principal())
-                    && shown.getIssuerX500Principal().equals(admin.certificate().getIssuerX500Principal());
+                    && trusted.certificates().stream()
+                            .map(X509Certificate::getSubjectX500Principal)
+                            .anyMatch(shown.getIssuerX500Principal()::equals);
         } catch (IllegalArgumentException unreadable) {
             return false;
         }

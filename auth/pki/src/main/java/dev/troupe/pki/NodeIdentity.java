@@ -75,7 +75,7 @@ public final class NodeIdentity {
             Identity existing = Identity.read(certificate, key);
             if (isFor(existing.certificate(), user, role, names)
                     && !RotationDeadline.isDue(existing.certificate(), now)
-                    && isSignedBy(existing.certificate(), authority)
+                    && authority.hasSigned(existing.certificate())
                     && isPair(existing)) {
                 return existing;
             }
@@ -107,8 +107,9 @@ public final class NodeIdentity {
         return all;
     }
 
+    /** Keeps the other CAs of a rotation. */
     private static void writeAuthority(Path file, String pem) throws IOException {
-        if (!Files.exists(file) || !Files.readString(file).equals(pem)) {
+        if (!Files.exists(file) || !Files.readString(file).contains(pem)) {
             DurableFiles.write(file, DurableFiles.Access.READABLE, pem);
         }
     }
@@ -126,19 +127,10 @@ public final class NodeIdentity {
             X509Certificate certificate, String name, CertificateAuthority authority, Instant now) {
         try {
             return isFor(certificate, USER_PREFIX + name, Role.WORKER, List.of())
-                    && isSignedBy(certificate, authority)
+                    && authority.hasSigned(certificate)
                     && certificate.getNotAfter().toInstant().isAfter(now);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static boolean isSignedBy(X509Certificate certificate, CertificateAuthority authority) {
-        try {
-            certificate.verify(authority.self().certificate().getPublicKey());
-            return true;
-        } catch (GeneralSecurityException e) {
-            return false;
         }
     }
 

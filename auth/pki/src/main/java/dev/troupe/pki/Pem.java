@@ -1,15 +1,23 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.codec.TextFile;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The text form of keys and certificates (RFC 7468). */
 public final class Pem {
     private static final int LINE = 64;
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
     private Pem() {}
 
@@ -35,6 +43,32 @@ public final class Pem {
                     .generateCertificate(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)));
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("not a certificate in PEM", e);
+        }
+    }
+
+    /** Encodes several certificates. */
+    public static String certificates(List<X509Certificate> certificates) {
+        return certificates.stream().map(Pem::certificate).collect(Collectors.joining());
+    }
+
+    /** @throws IllegalArgumentException unless the text has one certificate or more */
+    public static List<X509Certificate> parseCertificates(String text) {
+        List<X509Certificate> all = CERTIFICATE
+                .matcher(text)
+                .results()
+                .map(found -> parseCertificate(found.group()))
+                .toList();
+        if (all.isEmpty()) {
+            throw new IllegalArgumentException("not a certificate in PEM");
+        }
+        return all;
+    }
+
+    static List<X509Certificate> readCertificates(Path file) throws IOException {
+        try {
+            return parseCertificates(TextFile.read(file));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("cannot read " + file, e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -17,21 +18,31 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The certificates of a cluster in a directory: {@code ca}, {@code server} and {@code admin}, each as {@code .crt} and
  * {@code .key}.
  *
- * @param authority the CA
+ * @param authorityFile the CA that signs
+ * @param trusted the CAs whose certificates are accepted
  * @param serverFile the API server's identity
  * @param adminFile a client in {@code system:masters}
  */
-public record Pki(CertificateAuthority authority, IdentityFile serverFile, IdentityFile adminFile) {
+public record Pki(
+        Path directory,
+        IdentityFile authorityFile,
+        AuthorityFile trusted,
+        IdentityFile serverFile,
+        IdentityFile adminFile) {
     /** The group with all permissions. */
     public static final String MASTERS = "system:masters";
 
     /** The user of the admin certificate. */
     public static final String ADMIN_USER = "kubernetes-admin";
+
+    /** The common name of a cluster's first CA. Those of its successors begin with it. */
+    public static final String CA_NAME = "troupe-ca";
 
     private static final List<String> SERVICE_NAMES = List.of(
             "kubernetes",
@@ -40,6 +51,28 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
             "kubernetes.default.svc.cluster.local",
             "localhost");
     private static final List<String> SERVICE_ADDRESSES = List.of("127.0.0.1", "10.96.0.1");
+
+    /** The CA that signs now. A rotation replaces it, so do not keep it. */
+    public CertificateAuthority authority() {
+        return new CertificateAuthority(authorityFile.get());
+    }
+
+    /**
+     * What the API server sends after its certificate. Clients that know only an earlier CA need the first ones; machines that join
+     * know only the hash of the CA's key, and need the last one.
+     */
+    public List<X509Certificate> issuers(X509Certificate server) {
+        X509Certificate issuer =
+                trusted.issuerOf(server).orElseGet(() -> trusted.certificates().getFirst());
+        try {
+            return Stream.concat(CaFiles.crossChain(directory, issuer).stream(), Stream.of(issuer))
+                    .toList();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Pki.class)
+                    .warn("clients that know only an earlier CA will refuse the API: {}", Failures.text(e));
+            return List.of(issuer);
+        }
+    }
 
     /** The API server's current identity. */
     public Identity server() {
@@ -52,7 +85,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
     }
 
     /**
-     * Opens the directory. Creates missing certificates, and renews those that expire soon or lack an address. Several
+     * Opens the directory. Creates missing certificates, and renews those that expire soon, lack an address, or are of an earlier CA. Several
      * nodes of a machine may do so at the same time.
      *
      * @param addresses the server's IP addresses, in addition to the usual ones
@@ -61,9 +94,12 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
     public static Pki open(Path directory, Collection<String> addresses, Collection<String> names, Instant now)
             throws IOException {
         DurableFiles.createDirectories(directory);
-        CertificateAuthority authority = authority(directory, now);
-        IdentityFile[] opened = new IdentityFile[2];
+        createAuthority(directory, now);
+        IdentityFile[] opened = new IdentityFile[3];
         withLock(directory, () -> {
+            CaFiles.repair(directory);
+            opened[2] = new IdentityFile(directory.resolve(CaFiles.CERTIFICATE), directory.resolve(CaFiles.KEY));
+            CertificateAuthority authority = new CertificateAuthority(opened[2].get());
             Set<String> wanted = new LinkedHashSet<>(SERVICE_NAMES);
             wanted.addAll(SERVICE_ADDRESSES);
             Stream.concat(names.stream(), addresses.stream())
@@ -73,11 +109,11 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
             opened[1] = loadOrRenew(
                     directory,
                     "admin",
-                    before -> before != null && !RotationDeadline.isDue(before.certificate(), now)
+                    before -> before != null && !isDue(before, authority, now)
                             ? before
                             : authority.client(ADMIN_USER, List.of(MASTERS), now));
         });
-        return new Pki(authority, opened[0], opened[1]);
+        return new Pki(directory, opened[2], new AuthorityFile(directory), opened[0], opened[1]);
     }
 
     /** Creates a new administrator's certificate in the directory if the current one is one of {@code refused}. */
@@ -89,7 +125,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
                         "admin",
                         before -> before != null && !refused.test(before.certificate())
                                 ? before
-                                : authority.client(ADMIN_USER, List.of(MASTERS), now)));
+                                : authority().client(ADMIN_USER, List.of(MASTERS), now)));
     }
 
     /** An operation on files that only one node may perform at a time. */
@@ -135,7 +171,7 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
         Set<String> names = new LinkedHashSet<>(wanted);
         if (before != null) {
             Set<String> covered = NodeIdentity.alternativeNames(before.certificate());
-            boolean due = RotationDeadline.isDue(before.certificate(), now);
+            boolean due = isDue(before, authority, now);
             if (!due && covered.containsAll(wanted)) {
                 return before;
             }
@@ -146,14 +182,15 @@ public record Pki(CertificateAuthority authority, IdentityFile serverFile, Ident
         return authority.server("kube-apiserver", List.copyOf(names), now);
     }
 
-    private static CertificateAuthority authority(Path directory, Instant now) throws IOException {
+    private static boolean isDue(Identity identity, CertificateAuthority authority, Instant now) {
+        return RotationDeadline.isDue(identity.certificate(), now) || !authority.hasSigned(identity.certificate());
+    }
+
+    private static void createAuthority(Path directory, Instant now) throws IOException {
         Path certificate = directory.resolve("ca.crt");
         Path key = directory.resolve("ca.key");
-        if (Files.exists(certificate)) {
-            return new CertificateAuthority(Identity.read(certificate, key));
+        if (!Files.exists(certificate)) {
+            CertificateAuthority.create(CA_NAME, now).self().write(certificate, key);
         }
-        CertificateAuthority made = CertificateAuthority.create("troupe-ca", now);
-        made.self().write(certificate, key);
-        return made;
     }
 }

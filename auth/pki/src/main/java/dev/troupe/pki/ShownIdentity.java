@@ -4,6 +4,8 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -20,38 +22,49 @@ public final class ShownIdentity extends X509ExtendedKeyManager {
     private static final String SIGNED_BY_RSA = "EC_RSA";
 
     private final Supplier<Identity> current;
-    private final X509Certificate[] authorities;
+    private final Function<X509Certificate, List<X509Certificate>> issuers;
     private volatile Named last;
 
     /**
      * @param before the previous identity, for handshakes that started earlier
      */
     private record Named(
-            String alias, Identity identity, @Nullable Named before) {
+            String alias,
+            Identity identity,
+            List<X509Certificate> issuers,
+            @Nullable Named before) {
         @Nullable
-        Identity find(String wanted) {
-            return alias.equals(wanted) ? identity : before == null ? null : before.find(wanted);
+        Named find(String wanted) {
+            return alias.equals(wanted) ? this : before == null ? null : before.find(wanted);
         }
     }
 
+    public ShownIdentity(Supplier<Identity> current) {
+        this(current, _ -> List.of());
+    }
+
     /**
-     * @param authorities appended to the certificate chain, for clients that do not have them
+     * @param issuers gives the rest of a certificate's chain, for clients that do not have it
      */
-    public ShownIdentity(Supplier<Identity> current, X509Certificate... authorities) {
+    public ShownIdentity(Supplier<Identity> current, Function<X509Certificate, List<X509Certificate>> issuers) {
         this.current = current;
-        this.authorities = authorities.clone();
+        this.issuers = issuers;
         this.last = named(current.get(), null);
     }
 
-    private static Named named(Identity identity, @Nullable Named before) {
-        return new Named(identity.certificate().getSerialNumber().toString(), identity, before);
+    private Named named(Identity identity, @Nullable Named before) {
+        return new Named(
+                identity.certificate().getSerialNumber().toString(),
+                identity,
+                issuers.apply(identity.certificate()),
+                before);
     }
 
     private String alias() {
         Identity identity = current.get();
         Named known = last;
         if (!known.identity().equals(identity)) {
-            known = named(identity, new Named(known.alias(), known.identity(), null));
+            known = named(identity, new Named(known.alias(), known.identity(), known.issuers(), null));
             last = known;
         }
         return known.alias();
@@ -64,17 +77,17 @@ public final class ShownIdentity extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        Identity identity = last.find(alias);
-        return identity == null
+        Named named = last.find(alias);
+        return named == null
                 ? null
-                : Stream.concat(Stream.of(identity.certificate()), Stream.of(authorities))
+                : Stream.concat(Stream.of(named.identity().certificate()), named.issuers().stream())
                         .toArray(X509Certificate[]::new);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        Identity identity = last.find(alias);
-        return identity == null ? null : identity.key();
+        Named named = last.find(alias);
+        return named == null ? null : named.identity().key();
     }
 
     @Override

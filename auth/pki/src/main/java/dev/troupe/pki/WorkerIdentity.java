@@ -4,7 +4,6 @@ import dev.troupe.api.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
@@ -25,16 +24,16 @@ public final class WorkerIdentity implements Supplier<Identity> {
     private static final String RENEWED = "node-";
 
     private final Path directory;
-    private final X509Certificate authority;
+    private final Authorities authorities;
     private volatile Identity current;
 
     /**
-     * @param authority the cluster's CA; certificates of others are ignored
+     * @param authorities the cluster's CA; certificates of others are ignored
      * @throws IOException if there is no certificate
      */
-    public WorkerIdentity(Path directory, X509Certificate authority) throws IOException {
+    public WorkerIdentity(Path directory, Authorities authorities) throws IOException {
         this.directory = directory;
-        this.authority = authority;
+        this.authorities = authorities;
         this.current = read();
     }
 
@@ -49,7 +48,9 @@ public final class WorkerIdentity implements Supplier<Identity> {
             return certificates.stream()
                     .map(this::pair)
                     .flatMap(Optional::stream)
-                    .max(Comparator.comparing(identity -> identity.certificate().getNotAfter()))
+                    .max(Comparator.comparing(
+                            Identity::certificate,
+                            Comparator.comparing(authorities::isCurrent).thenComparing(X509Certificate::getNotAfter)))
                     .orElseThrow(
                             () -> new IOException("no certificate of this node from the cluster's CA in " + directory));
         }
@@ -63,9 +64,12 @@ public final class WorkerIdentity implements Supplier<Identity> {
     private Optional<Identity> pair(Path certificate) {
         try {
             Identity identity = Identity.read(certificate, keyOf(certificate));
-            identity.certificate().verify(authority.getPublicKey());
+            if (authorities.issuerOf(identity.certificate()).isEmpty()) {
+                LOG.info("ignoring the certificate {}: the cluster's present CA has not signed it", certificate);
+                return Optional.empty();
+            }
             return NodeIdentity.isPair(identity) ? Optional.of(identity) : Optional.empty();
-        } catch (IOException | GeneralSecurityException unfit) {
+        } catch (IOException unfit) {
             LOG.warn("ignoring the certificate {}: {}", certificate, Failures.text(unfit));
             return Optional.empty();
         }
@@ -77,7 +81,7 @@ public final class WorkerIdentity implements Supplier<Identity> {
     }
 
     /** Adds a pair, which is then the newest, and removes the earlier renewed ones. */
-    public void add(Identity renewed) throws IOException {
+    public synchronized void add(Identity renewed) throws IOException {
         String name = RENEWED + renewed.certificate().getSerialNumber().toString(Character.MAX_RADIX);
         Path certificate = directory.resolve(name + CERTIFICATE);
         renewed.write(certificate, keyOf(certificate));

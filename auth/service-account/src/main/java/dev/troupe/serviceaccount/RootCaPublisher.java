@@ -11,6 +11,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.join.CaRotationKeys;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Maintains the ConfigMap {@code kube-root-ca.crt} in every namespace. Pods verify the API server with it. */
@@ -26,17 +28,17 @@ public final class RootCaPublisher implements Reconciler<String> {
     static final String FIELD = "ca.crt";
 
     private final ObjectWriter writer;
-    private final String certificate;
+    private final Supplier<String> certificate;
     private final Set<String> namespaces = new HashSet<>();
     private final Map<String, ObjectNode> published = new HashMap<>();
 
-    private RootCaPublisher(Controller.Context context, String certificate) {
+    private RootCaPublisher(Controller.Context context, Supplier<String> certificate) {
         this.writer = new ObjectWriter(context, "root-ca-cert-publisher");
         this.certificate = certificate;
     }
 
-    /** @param certificate the CA in PEM */
-    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, String certificate) {
+    /** @param certificate the trusted CAs in PEM; they change only with the ConfigMap of a rotation */
+    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, Supplier<String> certificate) {
         return ReconcileLoop.create(context, new RootCaPublisher(context, certificate));
     }
 
@@ -44,14 +46,17 @@ public final class RootCaPublisher implements Reconciler<String> {
     public List<FeedFilter> watched() {
         return List.of(
                 FeedFilter.of(Resources.NAMESPACES),
-                FeedFilter.of(Resources.CONFIG_MAPS).named(NAME));
+                FeedFilter.of(Resources.CONFIG_MAPS).named(NAME),
+                CaRotationKeys.filter());
     }
 
     @Override
     public void changed(Change change, Consumer<String> queue) {
         ResourceKey key = change.object().key();
         boolean deleted = change.type() == Change.Type.DELETED;
-        if (key.resource().equals(Resources.NAMESPACES)) {
+        if (key.equals(CaRotationKeys.CONFIG_MAP)) {
+            namespaces.forEach(queue);
+        } else if (key.resource().equals(Resources.NAMESPACES)) {
 
             if (deleted || change.object().header().terminating()) {
                 namespaces.remove(key.name());
@@ -74,7 +79,7 @@ public final class RootCaPublisher implements Reconciler<String> {
             return ReconcileResult.nothing();
         }
         ResourceKey key = new ResourceKey(Resources.CONFIG_MAPS, namespace, NAME);
-        ObjectNode data = Json.object().put(FIELD, certificate);
+        ObjectNode data = Json.object().put(FIELD, certificate.get());
         ObjectNode existing = published.get(namespace);
         if (existing == null) {
             ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");

@@ -12,6 +12,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.object.StoredObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -31,20 +33,20 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class TokenSecretController implements Reconciler<ResourceKey> {
     private final ObjectWriter writer;
     private final TokenIssuer issuer;
-    private final String certificate;
+    private final Supplier<String> certificate;
     private final Map<ResourceKey, StoredObject> accounts = new HashMap<>();
     private final Map<ResourceKey, StoredObject> secrets = new HashMap<>();
     private final Map<ResourceKey, Set<ResourceKey>> byAccount = new HashMap<>();
 
-    private TokenSecretController(Controller.Context context, TokenIssuer issuer, String certificate) {
+    private TokenSecretController(Controller.Context context, TokenIssuer issuer, Supplier<String> certificate) {
         this.writer = new ObjectWriter(context, "tokens-controller");
         this.issuer = issuer;
         this.certificate = certificate;
     }
 
-    /** @param certificate the CA in PEM */
+    /** @param certificate the trusted CAs in PEM; they change only with the ConfigMap of a rotation */
     public static Behavior<ReconcileLoop.Message> create(
-            Controller.Context context, TokenIssuer issuer, String certificate) {
+            Controller.Context context, TokenIssuer issuer, Supplier<String> certificate) {
         return ReconcileLoop.create(context, new TokenSecretController(context, issuer, certificate));
     }
 
@@ -53,6 +55,7 @@ public final class TokenSecretController implements Reconciler<ResourceKey> {
         return List.of(
                 FeedFilter.of(Resources.SERVICE_ACCOUNTS),
                 KeyRotation.filter(SigningKeys.SECRET),
+                CaRotationKeys.filter(),
                 FeedFilter.of(Resources.SECRETS)
                         .matching(secret -> Json.text(secret.tree(), "type").equals(SecretTokens.TYPE)));
     }
@@ -62,7 +65,7 @@ public final class TokenSecretController implements Reconciler<ResourceKey> {
         StoredObject object = change.object();
         ResourceKey key = object.key();
         boolean deleted = change.type() == Change.Type.DELETED;
-        if (key.equals(SigningKeys.SECRET)) {
+        if (key.equals(SigningKeys.SECRET) || key.equals(CaRotationKeys.CONFIG_MAP)) {
             secrets.keySet().forEach(queue);
             return;
         }
@@ -107,7 +110,7 @@ public final class TokenSecretController implements Reconciler<ResourceKey> {
             return ReconcileResult.of(writer.deleteUnchanged(stored));
         }
         ObjectNode data = Json.object();
-        put(data, secret, "ca.crt", certificate);
+        put(data, secret, "ca.crt", certificate.get());
         put(data, secret, "namespace", key.namespace());
         if (!issuer.hasSigned(token(secret))) {
             data.put("token", encoded(issuer.issueForSecret(account, key)));

@@ -1,10 +1,12 @@
 package dev.troupe.cli.client;
 
 import dev.troupe.pki.KubeconfigContext;
+import dev.troupe.pki.Pem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,13 @@ public record ClusterSearch(
         /** The file that names the cluster. */
         public Path kubeconfig() {
             return context.file().toAbsolutePath().normalize();
+        }
+
+        /** The user's certificate, if the kubeconfig has one. */
+        public Optional<X509Certificate> certificate() throws IOException {
+            return context.hasCertificate()
+                    ? Optional.of(Pem.parseCertificate(context.certificatePem()))
+                    : Optional.empty();
         }
 
         /** May run a credential plugin, so call it once. */

@@ -1,6 +1,7 @@
 package dev.troupe.cli.client;
 
 import dev.troupe.api.Failures;
+import dev.troupe.pki.Authorities;
 import dev.troupe.pki.AuthorityTrust;
 import dev.troupe.pki.CredentialPlugin;
 import dev.troupe.pki.KubeconfigContext;
@@ -52,12 +53,12 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls,
                 throw new IllegalArgumentException(
                         "troupe does not support " + String.join(" and ", context.unsupportedFields()));
             }
-            X509Certificate authority = authority(context);
+            Authorities authorities = Authorities.of(Pem.parseCertificates(context.authorityPem()));
             CredentialPlugin.Issued user = user(context);
             SSLContext tls = user.certificatePem().isEmpty()
-                    ? trusting(authority)
-                    : UserKey.identity(user.certificatePem(), user.keyPem()).tls(authority, InstantSource.system());
-            return new Credentials(context.server(), authority, tls, user.token());
+                    ? trusting(authorities)
+                    : UserKey.identity(user.certificatePem(), user.keyPem()).tls(authorities, InstantSource.system());
+            return new Credentials(context.server(), authorities.certificates().getFirst(), tls, user.token());
         } catch (IllegalArgumentException | GeneralSecurityException e) {
             throw unusable(context.file().toString(), e);
         }
@@ -83,9 +84,9 @@ public record Credentials(URI server, X509Certificate authority, SSLContext tls,
                 .run();
     }
 
-    private static SSLContext trusting(X509Certificate authority) throws GeneralSecurityException {
+    private static SSLContext trusting(Authorities authorities) throws GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {new AuthorityTrust(authority, InstantSource.system())}, null);
+        tls.init(null, new TrustManager[] {new AuthorityTrust(authorities, InstantSource.system())}, null);
         return tls;
     }
 

@@ -11,6 +11,7 @@ import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.node.remote.ControlNodeAddresses;
+import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
@@ -131,7 +132,7 @@ public final class AddressChange {
     private void certifyWorker(String address, List<String> given, @Nullable BootstrapToken token)
             throws IOException, InterruptedException {
         X509Certificate authority = Identity.readCertificate(layout.pki().resolve("ca.crt"));
-        WorkerIdentity identity = new WorkerIdentity(layout.pki(), authority);
+        WorkerIdentity identity = new WorkerIdentity(layout.pki(), new AuthorityFile(layout.pki()));
         if (NodeIdentity.addresses(identity.get().certificate()).contains(address)) {
             return;
         }

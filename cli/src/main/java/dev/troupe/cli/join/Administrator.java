@@ -59,7 +59,7 @@ public final class Administrator {
         return send(api -> api.patch(path).body(RestRequest.MERGE_PATCH, fields));
     }
 
-    JsonNode delete(String path) throws IOException {
+    public JsonNode delete(String path) throws IOException {
         return send(api -> api.delete(path));
     }
 

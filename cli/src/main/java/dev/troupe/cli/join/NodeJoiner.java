@@ -3,6 +3,7 @@ package dev.troupe.cli.join;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
@@ -128,6 +129,7 @@ public final class NodeJoiner {
             NodeCredentials admission,
             Instant now)
             throws IOException {
+        CaFiles.writeOfRotations(layout.pki(), control.authorityFiles());
         DurableFiles.write(layout.pki().resolve("ca.key"), DurableFiles.Access.PRIVATE, control.authorityKey());
         Identity read =
                 Identity.read(layout.pki().resolve("ca.crt"), layout.pki().resolve("ca.key"));

@@ -53,17 +53,23 @@ final class PinnedCaTrustManager extends X509ExtendedTrustManager {
 
     private X509Certificate pinned(X509Certificate[] chain) throws NotPinned {
         for (X509Certificate certificate : chain) {
-            if (certificate.getBasicConstraints() >= 0 && hashes.contains(PublicKeyHash.of(certificate))) {
+            if (isRoot(certificate) && hashes.contains(PublicKeyHash.of(certificate))) {
                 return certificate;
             }
         }
         String shown = Arrays.stream(chain)
-                .filter(certificate -> certificate.getBasicConstraints() >= 0)
+                .filter(PinnedCaTrustManager::isRoot)
                 .map(certificate -> PublicKeyHash.of(certificate).text())
                 .collect(Collectors.joining(", "));
         throw new NotPinned("the server's CA is not the one expected: its public key has the hash "
                 + (shown.isEmpty() ? "(it has sent none)" : shown) + ", not "
                 + hashes.stream().map(PublicKeyHash::text).sorted().collect(Collectors.joining(" or ")));
+    }
+
+    /** After a rotation the chain also has CAs as signed by their predecessors. */
+    private static boolean isRoot(X509Certificate certificate) {
+        return certificate.getBasicConstraints() >= 0
+                && certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
     }
 
     private static X509ExtendedTrustManager verifier(X509Certificate authority) throws CertificateException {

@@ -56,11 +56,12 @@ public final class LocalDatabase {
         return run();
     }
 
-    /** Creates the certificate, or renews it if it expires soon. */
+    /** Creates the certificate, or renews it if it expires soon or is of an earlier CA. */
     private void certify(CertificateAuthority authority, Instant now) throws IOException {
         if (!Files.exists(certificate())
                 || !Files.exists(key())
                 || !NodeIdentity.isPair(Identity.read(certificate(), key()))
+                || !authority.hasSigned(Identity.readCertificate(certificate()))
                 || RotationDeadline.isDue(Identity.readCertificate(certificate()), now)) {
             authority
                     .server(host.name(), List.of(host.name(), host.address()), now)

@@ -3,12 +3,15 @@ package dev.troupe.cli.user;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.authentication.RevocationList;
 import dev.troupe.certificates.CertificateSigner;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.Administrator;
+import dev.troupe.pki.Authorities;
+import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.CertificateRequest;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;
@@ -30,6 +33,8 @@ public final class UserAdministration {
     private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private static final int NOT_FOUND = 404;
 
     private final Administrator administrator;
 
@@ -94,9 +99,25 @@ public final class UserAdministration {
         return Pem.parseCertificate(new String(Base64.getDecoder().decode(base64), StandardCharsets.US_ASCII));
     }
 
+    /** A kubeconfig may know only a CA that was replaced. */
+    private Authorities trusted() throws IOException {
+        try {
+            JsonNode data = administrator
+                    .get("/api/v1/namespaces/kube-system/configmaps/kube-root-ca.crt")
+                    .path("data");
+            return Authorities.of(Pem.parseCertificates(Json.text(data, CaFiles.CERTIFICATE)));
+        } catch (ApiException e) {
+            if (e.code() != NOT_FOUND) {
+                throw e;
+            }
+            return Authorities.of(administrator.authority());
+        }
+    }
+
     /** All users with a valid certificate, sorted by name. */
     public List<User> list(Instant now) throws IOException, InterruptedException {
         RevocationList revoked = new CertificateRevocations(administrator).list();
+        Authorities trusted = trusted();
         List<User> users = new ArrayList<>();
         for (JsonNode item : administrator.get(REQUESTS).path("items")) {
             String certificate = Json.text(item.path("status"), "certificate");
@@ -105,7 +126,9 @@ public final class UserAdministration {
                 X509Certificate issued = certificate(certificate);
                 Instant end = issued.getNotAfter().toInstant();
                 CertificateRequest request = CertificateRequest.ofSpec(Json.text(item.path("spec"), "request"));
-                if (end.isAfter(now) && !revoked.contains(issued)) {
+                if (end.isAfter(now)
+                        && !revoked.contains(issued)
+                        && trusted.issuerOf(issued).isPresent()) {
                     users.add(new User(request.user(), request.groups(), end));
                 }
             }

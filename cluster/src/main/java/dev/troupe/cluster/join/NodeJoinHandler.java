@@ -17,6 +17,7 @@ import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
@@ -67,7 +68,7 @@ public final class NodeJoinHandler implements NodeJoinService {
             String address,
             String podSubnet,
             Supplier<NodeCredentials.Control> control,
-            CertificateAuthority authority,
+            Supplier<CertificateAuthority> authority,
             Set<String> apiNames,
             ObjectClient objects,
             ChangeFeed feed,
@@ -95,6 +96,12 @@ public final class NodeJoinHandler implements NodeJoinService {
     public NodeCredentials admit(JoinRequest request, UserInfo caller) {
         checkForm(request);
         checkRole(request, caller);
+        if (parts.feed().find(CaRotationKeys.CONFIG_MAP).isPresent()) {
+            throw refused(
+                    CONFLICT,
+                    "Conflict",
+                    "the cluster's CA is being replaced; join when `troupe ca rotate` has finished");
+        }
         PublicKey key = key(request.certificateRequest());
         checkFree(request, isSameMachine(request, key));
         if (!request.control()) {
@@ -103,7 +110,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         int number = number(request.name());
         return new NodeCredentials(
                 Pem.certificate(NodeIdentity.certify(
-                        parts.authority(),
+                        parts.authority().get(),
                         key,
                         request.name(),
                         Stream.concat(Stream.of(request.name()), request.addresses().stream())
@@ -136,7 +143,7 @@ public final class NodeJoinHandler implements NodeJoinService {
     @Override
     public String renew(String node, List<String> addresses, String certificateRequest) {
         return Pem.certificate(NodeIdentity.certify(
-                parts.authority(),
+                parts.authority().get(),
                 key(certificateRequest),
                 node,
                 Stream.concat(Stream.of(node), addresses.stream())
@@ -220,7 +227,7 @@ public final class NodeJoinHandler implements NodeJoinService {
                     && NodeIdentity.isOfWorker(
                             shown,
                             request.name(),
-                            parts.authority(),
+                            parts.authority().get(),
                             parts.clock().instant());
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest("the node's certificate: " + Failures.text(e));

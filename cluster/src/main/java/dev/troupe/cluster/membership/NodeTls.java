@@ -1,13 +1,13 @@
 package dev.troupe.cluster.membership;
 
 import dev.troupe.authentication.ClientCertificates;
-import dev.troupe.pki.Identity;
+import dev.troupe.pki.Authorities;
+import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.IdentityFile;
 import dev.troupe.pki.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -36,10 +36,10 @@ public final class NodeTls implements SSLEngineProvider {
     /** @param directory with the node's certificate, which is read again after its renewal */
     NodeTls(Path directory, InstantSource clock) {
         try {
-            X509Certificate authority = Identity.readCertificate(directory.resolve("ca.crt"));
-            this.certificates = new ClientCertificates(authority, clock);
+            Authorities authorities = new AuthorityFile(directory);
+            this.certificates = new ClientCertificates(authorities, clock);
             this.context = new NodeTlsContext(
-                    new IdentityFile(directory.resolve("node.crt"), directory.resolve("node.key")), authority, clock);
+                    new IdentityFile(directory.resolve("node.crt"), directory.resolve("node.key")), authorities, clock);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read this node's certificate", e);
         }

@@ -1,7 +1,7 @@
 package dev.troupe.cluster.membership;
 
+import dev.troupe.pki.Authorities;
 import dev.troupe.pki.Identity;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -14,7 +14,7 @@ public final class NodeTlsContext implements Supplier<SSLContext> {
     static final String PROTOCOL = "TLSv1.3";
 
     private final Supplier<Identity> identity;
-    private final X509Certificate authority;
+    private final Authorities authorities;
     private final InstantSource clock;
     private volatile Made last;
 
@@ -24,9 +24,9 @@ public final class NodeTlsContext implements Supplier<SSLContext> {
      * @param identity returns the node's current certificate
      * @param clock for the validity of others' certificates
      */
-    public NodeTlsContext(Supplier<Identity> identity, X509Certificate authority, InstantSource clock) {
+    public NodeTlsContext(Supplier<Identity> identity, Authorities authorities, InstantSource clock) {
         this.identity = identity;
-        this.authority = authority;
+        this.authorities = authorities;
         this.clock = clock;
         this.last = make(identity.get());
     }
@@ -48,6 +48,6 @@ public final class NodeTlsContext implements Supplier<SSLContext> {
     }
 
     private Made make(Identity node) {
-        return new Made(node, node.tls(authority, clock));
+        return new Made(node, node.tls(authorities, clock));
     }
 }

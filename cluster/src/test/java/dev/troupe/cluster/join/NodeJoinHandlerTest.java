@@ -65,7 +65,7 @@ class NodeJoinHandlerTest {
                         () -> database.equals("embedded")
                                 ? NodeCredentials.Control.replicated("KEY", List.of("192.0.2.1:25521"))
                                 : new NodeCredentials.Control("KEY", database, "troupe", "secret"),
-                        authority,
+                        () -> authority,
                         Set.of("api", "k01", "kubernetes", "192.0.2.1", "192.0.2.99", "10.96.0.1", "127.0.0.1"),
                         cluster,
                         cluster,

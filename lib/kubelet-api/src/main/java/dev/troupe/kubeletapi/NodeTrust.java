@@ -1,7 +1,7 @@
 package dev.troupe.kubeletapi;
 
+import dev.troupe.pki.Authorities;
 import dev.troupe.pki.Identity;
-import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 
 /**
@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  *
  * @param name this node's name in the API
  * @param identity provides this node's current certificate, as {@link dev.troupe.pki.NodeIdentity} creates it
- * @param authority the cluster's CA, which signs the certificates of the other nodes
+ * @param authorities the cluster's CA, which signs the certificates of the other nodes
  */
 public record NodeTrust(
-        String name, Supplier<Identity> identity, X509Certificate authority, NodeAccessSettings settings) {}
+        String name, Supplier<Identity> identity, Authorities authorities, NodeAccessSettings settings) {}

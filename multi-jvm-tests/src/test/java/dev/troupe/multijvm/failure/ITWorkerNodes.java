@@ -379,4 +379,10 @@ class ITWorkerNodes {
                         .asInt())
                 .isZero();
     }
+
+    @Test
+    @Order(6)
+    void theCaIsReplacedWhilePodsRun() throws IOException {
+        new CaRunbook(cluster, kubectl).run();
+    }
 }

@@ -86,10 +86,7 @@ class ITNodeAccess {
                     NodeIdentity.Role.CONTROL,
                     Instant.now());
             NodeTrust link = new NodeTrust(
-                    "beside",
-                    () -> identity,
-                    pki.authority().self().certificate(),
-                    NodeAccessSettings.from(ConfigFactory.load()));
+                    "beside", () -> identity, pki.trusted(), NodeAccessSettings.from(ConfigFactory.load()));
             InMemoryCluster view = new InMemoryCluster(InstantSource.system());
             view.create((ObjectNode) workspace
                     .api()

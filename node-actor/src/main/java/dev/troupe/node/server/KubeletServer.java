@@ -1,6 +1,7 @@
 package dev.troupe.node.server;
 
 import dev.troupe.authentication.Authenticator;
+import dev.troupe.authentication.AuthorityWatch;
 import dev.troupe.authentication.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
 import dev.troupe.authentication.Tls;
@@ -72,17 +73,18 @@ public final class KubeletServer {
             ChangeFeed feed,
             InstantSource clock) {
         Vertx vertx = EventLoops.start(1);
-        ClientCertificates certificates = new ClientCertificates(link.authority(), clock);
+        ClientCertificates certificates = new ClientCertificates(link.authorities(), clock);
+        RevokedCertificates revoked = new RevokedCertificates(feed);
+        AuthorityWatch authorities = new AuthorityWatch(certificates, revoked);
+        HttpServerOptions options = options(host, link, certificates);
         EndpointHandler handler = new EndpointHandler(
-                new KubeletAuth(
-                        new Authenticator(certificates, new RevokedCertificates(feed), Tokens.of(Map.of()), clock),
-                        reviews),
+                new KubeletAuth(new Authenticator(certificates, revoked, Tokens.of(Map.of()), clock), reviews),
                 new PodStreams(PodAccess.local(local), Dialer.plain(vertx)),
                 new KubeletPages(link, local, feed, clock),
                 new ImageUpload(vertx, images),
                 feed,
                 clock);
-        HttpServer server = vertx.createHttpServer(options(host, link, certificates))
+        HttpServer server = vertx.createHttpServer(options)
                 .connectionHandler(connection -> {
                     UpgradablePosts.install(connection);
                     TcpKeepAlive.notice(connection);
@@ -91,6 +93,7 @@ public final class KubeletServer {
                 .exceptionHandler(failure -> LOG.debug("connection failed", failure));
         return server.listen()
                 .map(listening -> {
+                    authorities.follow(vertx, listening, options);
                     LOG.info("pods of {} on https://{}:{}", link.name(), host, listening.actualPort());
                     return new KubeletServer(vertx, listening.actualPort(), handler);
                 })

@@ -1,6 +1,7 @@
 package dev.troupe.persistence.encryption;
 
 import dev.troupe.api.codec.TextFile;
+import dev.troupe.pki.CaFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,9 +42,9 @@ public final class KeyEncryptionKey {
         return new KeyEncryptionKey(derive(name, TextFile.decode(content), PURPOSE));
     }
 
-    /** Derives a key from the private key in a file; each purpose has its own. */
+    /** Derives a key from the private key in a file; each purpose has its own. A rotation of the CA changes none. */
     public static SecretKey derive(Path file, String purpose) throws IOException {
-        return derive(file.toString(), TextFile.read(file), purpose);
+        return derive(file.toString(), CaFiles.lastingKey(file), purpose);
     }
 
     private static SecretKey derive(String file, String pem, String purpose) throws IOException {

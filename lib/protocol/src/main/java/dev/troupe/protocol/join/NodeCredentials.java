@@ -1,8 +1,11 @@
 package dev.troupe.protocol.join;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +67,27 @@ public record NodeCredentials(
      *
      * @param authorityKey the CA's private key, PKCS#8 in PEM
      * @param databaseUrl the journal's JDBC URL, or that of {@link #replicated}
+     * @param authorityFiles the files that rotations of the CA have left, by name
      */
-    public record Control(String authorityKey, String databaseUrl, String databaseUser, String databasePassword) {
+    public record Control(
+            String authorityKey,
+            String databaseUrl,
+            String databaseUser,
+            String databasePassword,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> authorityFiles) {
         private static final String REPLICATED = "replicated:";
+
+        public Control {
+            authorityFiles = Map.copyOf(Objects.requireNonNullElse(authorityFiles, Map.of()));
+        }
+
+        public Control(String authorityKey, String databaseUrl, String databaseUser, String databasePassword) {
+            this(authorityKey, databaseUrl, databaseUser, databasePassword, Map.of());
+        }
+
+        public Control withAuthorityFiles(Map<String, String> files) {
+            return new Control(authorityKey, databaseUrl, databaseUser, databasePassword, files);
+        }
 
         /**
          * For a journal in embedded databases. A version of Troupe that cannot replicate refuses to start with this URL; with

@@ -1,7 +1,8 @@
 package dev.troupe.persistence.replication.raft;
 
+import dev.troupe.pki.Authorities;
+import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.AuthorityTrust;
-import dev.troupe.pki.Identity;
 import dev.troupe.pki.IdentityFile;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.ShownIdentity;
@@ -24,7 +25,7 @@ final class MemberTls {
 
     /** @param directory with the node's certificate, which is read again after its renewal */
     static Parameters parameters(Path directory) throws IOException {
-        X509Certificate authority = Identity.readCertificate(directory.resolve("ca.crt"));
+        Authorities authorities = new AuthorityFile(directory);
         IdentityFile identity = new IdentityFile(directory.resolve("node.crt"), directory.resolve("node.key"));
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(
@@ -32,7 +33,7 @@ final class MemberTls {
                 GrpcTlsConfig.newBuilder()
                         .setName("troupe")
                         .setKeyManager(new ShownIdentity(identity::get))
-                        .setTrustManager(new ControlNodesOnly(new AuthorityTrust(authority, InstantSource.system())))
+                        .setTrustManager(new ControlNodesOnly(new AuthorityTrust(authorities, InstantSource.system())))
                         .setMutualTls(true)
                         .setSslProvider(SslProvider.JDK)
                         .setProtocols("TLSv1.3")

@@ -1,0 +1,47 @@
+package dev.troupe.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.pki.CaFiles;
+import dev.troupe.pki.CaRotation;
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.Identity;
+import dev.troupe.pki.Pki;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReplacedCaTest {
+    @Test
+    void aBackupFromBeforeARotationOpensWithTheNewCaAndTheFirstKey(@TempDir Path folder) throws IOException {
+        Instant now = Instant.parse("2030-01-01T00:00:00Z");
+        Path pki = folder.resolve("pki");
+        CertificateAuthority old = Pki.open(pki, List.of(), List.of(), now).authority();
+        BackupPlace place = BackupPlace.of(Files.createDirectory(folder.resolve("place")));
+        Spool spool = new Spool(folder.resolve("spool"));
+        try (Archive archive = new Archive(place, BackupKey.ofCluster(pki))) {
+            archive.addFull(spool, now, ClusterFiles.ofAuthority(pki), _ -> Optional.of(new BackupFile(now, 0, 1)));
+        }
+        Identity next = CertificateAuthority.create("next", now).self();
+        X509Certificate cross = old.crossSign(next.certificate(), now);
+        CaFiles.follow(pki, new CaRotation("id", CaRotation.Step.RETIRE, next.certificate(), cross), next.keyPem());
+
+        try (Archive archive = new Archive(place, BackupKey.ofCluster(pki))) {
+            archive.addAuthority(spool, ClusterFiles.ofAuthority(pki).encode());
+            try (Download download = new Download(archive, null)) {
+                Path restored = folder.resolve("restored");
+                download.files().writeTo(restored, _ -> true);
+                assertThat(restored.resolve("pki/ca.crt")).hasContent(next.certificatePem());
+                assertThat(restored.resolve(download.files().secretsKey()))
+                        .hasContent(old.self().keyPem());
+            }
+        }
+    }
+}

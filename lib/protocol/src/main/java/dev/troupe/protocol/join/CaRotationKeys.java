@@ -1,0 +1,27 @@
+package dev.troupe.protocol.join;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.FeedFilter;
+
+/** Where the API has the state of a rotation of the cluster's CA. */
+public final class CaRotationKeys {
+    /** Exists during a rotation. */
+    public static final ResourceKey CONFIG_MAP =
+            new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-ca-rotation");
+
+    /** The annotation of a Node whose version of Troupe takes part in rotations. */
+    public static final String SUPPORT_ANNOTATION = "troupe.dev/follows-ca-rotation";
+
+    /** The annotation of a Node with the step that it has done, or with the cause of a failure. */
+    public static final String REPORT_ANNOTATION = "troupe.dev/ca-rotation";
+
+    private CaRotationKeys() {}
+
+    /** Selects the ConfigMap. */
+    public static FeedFilter filter() {
+        return FeedFilter.of(CONFIG_MAP.resource())
+                .inNamespace(CONFIG_MAP.namespace())
+                .named(CONFIG_MAP.name());
+    }
+}
