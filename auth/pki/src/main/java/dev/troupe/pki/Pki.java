@@ -2,12 +2,10 @@ package dev.troupe.pki;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
@@ -135,11 +133,8 @@ public record Pki(
 
     /** Runs the operation while no other node of this machine uses this directory's certificates. */
     public static void withLock(Path directory, Work work) throws IOException {
-        synchronized (Pki.class) { // the file lock below applies to the whole JVM
-            try (FileChannel key = FileChannel.open(directory.resolve("ca.key"), StandardOpenOption.WRITE);
-                    FileLock held = key.lock()) {
-                work.run();
-            }
+        try (LockFile _ = LockFile.acquire(directory.resolve(".lock"))) {
+            work.run();
         }
     }
 

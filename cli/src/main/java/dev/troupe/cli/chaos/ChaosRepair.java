@@ -3,13 +3,11 @@ package dev.troupe.cli.chaos;
 import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.host.file.LockFile;
 import dev.troupe.host.process.ProcessExit;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -77,9 +75,7 @@ public final class ChaosRepair {
         if (!Files.exists(file())) {
             return;
         }
-        try (FileChannel channel = openLock("chaos.lock");
-                FileLock lock = channel.lock()) {
-            assert lock.isValid();
+        try (LockFile _ = LockFile.acquire(lockFile("chaos.lock"))) {
             Optional<OpenDamage.Content> open = OpenDamage.read(file()).filter(isMeant);
             if (open.isPresent()) {
                 repair(open.get());
@@ -87,10 +83,9 @@ public final class ChaosRepair {
         }
     }
 
-    /** Opens a file to lock. It is not on the cluster's disk, which may be full. */
-    FileChannel openLock(String name) throws IOException {
-        Path folder = Files.createDirectories(directory.runtimeDirectory(""));
-        return FileChannel.open(folder.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    /** A file to lock. It is not on the cluster's disk, which may be full. */
+    Path lockFile(String name) throws IOException {
+        return Files.createDirectories(directory.runtimeDirectory("")).resolve(name);
     }
 
     private void repair(OpenDamage.Content open) throws IOException, InterruptedException {

@@ -5,9 +5,8 @@ import dev.troupe.api.Failures;
 import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.host.file.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,11 +41,8 @@ public final class ChaosServer {
      */
     public void serve() throws IOException, InterruptedException {
         ClusterUnderChaos cluster = ClusterUnderChaos.in(directory, new LocalCluster(directory, say));
-        try (FileChannel channel = repair.openLock("chaos-serve.lock");
-                FileLock lock = channel.tryLock()) {
-            if (lock == null) {
-                throw new IllegalStateException("another troupe chaos serve works for this cluster");
-            }
+        try (LockFile _ = LockFile.tryAcquire(repair.lockFile("chaos-serve.lock"))
+                .orElseThrow(() -> new IllegalStateException("another troupe chaos serve works for this cluster"))) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::end, "chaos-serve-end"));
             try (ChaosRunApi api = new ChaosRunApi(cluster.connect())) {
                 serve(api, cluster);

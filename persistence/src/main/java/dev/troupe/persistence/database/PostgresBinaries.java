@@ -2,16 +2,14 @@ package dev.troupe.persistence.database;
 
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.file.LockFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -41,10 +39,7 @@ public final class PostgresBinaries {
             return home;
         }
         createReadable(cache);
-        try (FileChannel channel =
-                        FileChannel.open(cache.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = channel.lock()) {
-            assert lock.isValid();
+        try (LockFile _ = LockFile.acquire(cache.resolve(".lock"))) {
             if (!isWhole(home)) {
                 Path partial = cache.resolve("postgresql-" + VERSION + ".partial");
                 FileTrees.delete(partial);
