@@ -92,6 +92,7 @@ final class MemberUpkeep implements AutoCloseable {
     private void tick() throws IOException {
         RaftMember raft = member.raft();
         raft.defect().ifPresent(member.parts().exit()::restart);
+        raft.followRoles();
         if (raft.leader().isPresent()) {
             leaderSeenAt = System.nanoTime();
         }

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -38,6 +39,9 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 final class TestMembers implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
     static final String HOST = "127.0.0.1";
+
+    /** Of all groups in this JVM, because a port is free again while its member is stopped. */
+    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private final Path root = TestDatabase.directory();
     private final CertificateAuthority authority = CertificateAuthority.create("ca", Instant.now());
@@ -84,7 +88,7 @@ final class TestMembers implements AutoCloseable {
         return ports.computeIfAbsent(name, _ -> {
             // Below the ports that the kernel gives to connections and to the databases.
             for (int port = 21_000 + 10 * (int) (ProcessHandle.current().pid() % 900); ; port++) {
-                if (!ports.containsValue(port) && isFree(port)) {
+                if (GIVEN.add(port) && isFree(port)) {
                     return port;
                 }
             }

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -24,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** Passes the events of Ratis to a {@link LogListener}. */
 final class LogStateMachine extends BaseStateMachine {
     private final LogListener listener;
+    private final LongConsumer truncated;
 
-    LogStateMachine(LogListener listener) {
+    /** @param truncated is told the index from which the log is being replaced */
+    LogStateMachine(LogListener listener, LongConsumer truncated) {
+        this.truncated = truncated;
         this.listener = listener;
         LogPosition start = listener.flushed();
         if (start.index() >= 0) {
@@ -73,6 +77,12 @@ final class LogStateMachine extends BaseStateMachine {
                     return Message.valueOf(UnsafeByteOperations.unsafeWrap(answer));
                 })
                 .toCompletableFuture();
+    }
+
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        truncated.accept(index);
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override

@@ -34,12 +34,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.apache.ratis.util.LifeCycle;
 
 /** This node's Raft server. */
 public final class RaftMember implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
+    private final RoleCorrections corrections;
     private final RaftGroupId group;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -53,15 +53,17 @@ public final class RaftMember implements AutoCloseable {
                 .map(member -> peer(
                         member.id(), member.address(), founder || !member.id().equals(id)))
                 .toList();
+        AtomicLong truncatedAt = new AtomicLong(Long.MAX_VALUE);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(id))
                 .setGroup(RaftGroup.valueOf(group, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setStateMachine(new LogStateMachine(listener))
+                .setStateMachine(new LogStateMachine(listener, index -> truncatedAt.accumulateAndGet(index, Math::min)))
                 .setProperties(options.server())
                 .setParameters(options.tls())
                 .build();
         this.division = server.getDivision(group);
+        this.corrections = new RoleCorrections(division, truncatedAt);
     }
 
     private static RaftPeer peer(String id, String address, boolean votes) {
@@ -74,6 +76,12 @@ public final class RaftMember implements AutoCloseable {
 
     public void start() throws IOException {
         server.start();
+        followRoles();
+    }
+
+    /** Must be called several times in each election timeout, once the server has started. */
+    public void followRoles() throws IOException {
+        corrections.follow();
     }
 
     /** The roles in this member's log, committed or not. */
@@ -138,12 +146,9 @@ public final class RaftMember implements AutoCloseable {
         if (!division.getInfo().isAlive()) {
             return Optional.of("the Raft server has stopped, after an error or a pause of a minute");
         }
-        // A server that starts without a role stays inactive when it gets one. While voters change, a restart does not
-        // help.
-        boolean inactive = division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
-                && roles().formerVoters().isEmpty()
-                && roles().contains(division.getId().toString());
-        return inactive ? Optional.of("the Raft server has started before it had a role") : Optional.empty();
+        return corrections.hasFailedToLead()
+                ? Optional.of("the Raft server has won an election, and has then failed to lead")
+                : Optional.empty();
     }
 
     /** Appends a command to the log; completes when it is committed. Fails unless this member leads. */

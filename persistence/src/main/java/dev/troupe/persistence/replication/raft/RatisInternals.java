@@ -1,0 +1,95 @@
+package dev.troupe.persistence.replication.raft;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * The parts of a Ratis server that {@link RoleCorrections} needs, and that are not public. If a version of Ratis lacks one,
+ * no member starts. Callers hold the server's monitor, as Ratis does when it changes a role.
+ */
+final class RatisInternals {
+    private static final String REASON = "listeners answer candidates";
+
+    private final RaftServer.Division server;
+    private final Bound setRole;
+    private final Bound startAsPeer;
+    private final Bound changeToFollower;
+    private final Bound pauseElections;
+    private final Bound leaderState;
+    private final Bound putConfiguration;
+
+    /** A method of one object. */
+    private record Bound(Object target, Method method) {
+        static Bound of(Object target, String name, Class<?>... parameters) throws NoSuchMethodException {
+            Method method = target.getClass().getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return new Bound(target, method);
+        }
+
+        Object call(Object... arguments) {
+            try {
+                return method.invoke(target, arguments);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Ratis has failed in " + method.getName(), e);
+            }
+        }
+    }
+
+    RatisInternals(RaftServer.Division server) {
+        this.server = server;
+        try {
+            Object role = field(server, "role");
+            this.setRole = Bound.of(server, "setRole", RaftPeerRole.class, Object.class);
+            this.startAsPeer = Bound.of(server, "startAsPeer", RaftPeerRole.class);
+            this.changeToFollower =
+                    Bound.of(server, "changeToFollowerAndPersistMetadata", long.class, boolean.class, Object.class);
+            this.pauseElections = Bound.of(role, "setLeaderElectionPause", boolean.class);
+            this.leaderState = Bound.of(role, "getLeaderState");
+            this.putConfiguration = Bound.of(
+                    field(field(server, "state"), "configurationManager"),
+                    "addRaftConfigurationImpl",
+                    long.class,
+                    server.getRaftConf().getClass());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of Ratis does not fit to Troupe", e);
+        }
+    }
+
+    private static Object field(Object target, String name) throws ReflectiveOperationException {
+        Field field = target.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(target);
+    }
+
+    void pauseElections(boolean pause) {
+        pauseElections.call(pause);
+    }
+
+    /** For a server that is still starting. */
+    void startAsFollower() {
+        startAsPeer.call(RaftPeerRole.FOLLOWER);
+    }
+
+    void listenerToFollower() {
+        setRole.call(RaftPeerRole.FOLLOWER, REASON);
+    }
+
+    void candidateToFollower() {
+        changeToFollower.call(server.getInfo().getCurrentTerm(), true, REASON);
+    }
+
+    boolean hasLeaderState() {
+        return ((Optional<?>) leaderState.call()).isPresent();
+    }
+
+    /** Adds a configuration, or replaces that with the same index, in memory only. */
+    void put(RaftConfiguration configuration) {
+        synchronized (putConfiguration.target()) {
+            putConfiguration.call(configuration.getLogEntryIndex(), configuration);
+        }
+    }
+}
