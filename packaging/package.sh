@@ -140,6 +140,7 @@ umask 022
 make_program
 make_system_files "$work/system"
 make_archive
+"$here/client/package.sh" "$version" "$dist"
 if command -v dpkg-deb >/dev/null; then make_deb; fi
 if command -v rpmbuild >/dev/null; then make_rpm; fi
 ls -sh1 "$dist" >&2

@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
 import dev.troupe.cli.aotcache.TrainRunCommand;
+import dev.troupe.cli.client.ClientArchive;
 import dev.troupe.cli.command.BackupCommand;
 import dev.troupe.cli.command.CaCommand;
 import dev.troupe.cli.command.ChangeAddressCommand;
@@ -12,6 +13,7 @@ import dev.troupe.cli.command.CheckCommand;
 import dev.troupe.cli.command.DiffCommand;
 import dev.troupe.cli.command.DownCommand;
 import dev.troupe.cli.command.ForkCommand;
+import dev.troupe.cli.command.ForkRunCommand;
 import dev.troupe.cli.command.HistoryCommand;
 import dev.troupe.cli.command.ImageCommand;
 import dev.troupe.cli.command.InitCommand;
@@ -45,6 +47,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -81,6 +84,7 @@ public sealed class Main implements Runnable {
                 RestoreRunCommand.class,
                 RecoverCommand.class,
                 ForkCommand.class,
+                ForkRunCommand.class,
                 UpgradeCommand.class,
                 InitCommand.class,
                 JoinCommand.class,
@@ -116,12 +120,39 @@ public sealed class Main implements Runnable {
         }
         // Before the JDK's HTTP client is loaded: otherwise it withholds the password in HTTPS_PROXY from the proxy.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
-        int exitCode = arguments.length == 2 && arguments[0].equals("node-run") && !arguments[1].startsWith("-")
-                ? runNode(arguments[1])
-                : commandLine(needed(arguments)).execute(arguments);
+        int exitCode = ClientArchive.isRunning() ? runAsClient(arguments) : run(arguments);
         if (exitCode != NodeRunCommand.KEEPS_RUNNING) {
             System.exit(exitCode);
         }
+    }
+
+    private static int run(String[] arguments) {
+        return arguments.length == 2 && arguments[0].equals("node-run") && !arguments[1].startsWith("-")
+                ? runNode(arguments[1])
+                : commandLine(needed(arguments)).execute(arguments);
+    }
+
+    /** Refuses a command that needs a node before its class is read, which may need missing libraries. */
+    private static int runAsClient(String[] arguments) {
+        PrintWriter errors = new PrintWriter(System.err, true, System.err.charset());
+        if (arguments.length > 0 && ClientArchive.lacks(arguments[0])) {
+            return failed(ClientArchive.refusal("troupe " + arguments[0]), errors);
+        }
+        try {
+            return commandLine(needed(arguments))
+                    .setExecutionStrategy(Main::executeAsClient)
+                    .execute(arguments);
+        } catch (NoClassDefFoundError missing) {
+            return failed(ClientArchive.refusal("this command (with " + missing.getMessage() + ")"), errors);
+        }
+    }
+
+    private static int executeAsClient(CommandLine.ParseResult parsed) {
+        CommandLine command = parsed.asCommandLineList().getLast();
+        String name = command.getCommandSpec().qualifiedName();
+        return ClientArchive.lacks(name.replaceFirst("^troupe ", ""))
+                ? failed(ClientArchive.refusal(name), command.getErr())
+                : new CommandLine.RunLast().execute(parsed);
     }
 
     /** Without the parser of command lines, which would take a tenth of a second. */
@@ -157,7 +188,11 @@ public sealed class Main implements Runnable {
 
     /** Not a constant, because a node starts without reading any annotation. */
     private static List<Class<?>> all() {
-        return List.of(Complete.class.getAnnotation(Command.class).subcommands());
+        return Stream.of(Complete.class.getAnnotation(Command.class).subcommands())
+                .filter(command -> !ClientArchive.isRunning()
+                        || !ClientArchive.lacks(
+                                command.getAnnotation(Command.class).name()))
+                .toList();
     }
 
     /** All commands. */

@@ -117,6 +117,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
                         certificates(name).open().link(),
                         unused(NodeAccess.class),
                         unused(ImageStore.class),
+                        Optional.empty(),
                         unused(KubeletReviews.class),
                         cluster,
                         clock)

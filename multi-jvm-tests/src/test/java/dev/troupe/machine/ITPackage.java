@@ -50,6 +50,10 @@ class ITPackage {
                 machine.run("dpkg", "--install", "--force-depends", PACKAGE);
             }
             startsAlone(all.getFirst());
+            ClientAlone client = new ClientAlone(all.getFirst(), clientArchive(dist), BY_ADDRESS);
+            client.usesTheApi(IMAGES);
+            client.saysWhatNeedsANode();
+            client.breaksTheNode();
             if (MACHINES == 3) {
                 growsAndSurvivesTheLossOfTheFirst(all);
             }
@@ -82,6 +86,7 @@ class ITPackage {
                 "init",
                 "--apiserver-advertise-address=" + machine.address(),
                 "--control-plane-endpoint=api.test");
+        machine.run("sh", "-c", "echo 'troupe.chaos.enabled = true' >>/etc/troupe/node.conf");
         machine.run("systemctl", "enable", "--now", "troupe");
         // This host's kubectl does not know the name.
         Files.writeString(
@@ -117,6 +122,16 @@ class ITPackage {
                                 .contains(text));
     }
 
+    private static Path clientArchive(Path dist) throws IOException {
+        try (Stream<Path> files = Files.list(dist)) {
+            Path archive = files.filter(file -> file.getFileName().toString().startsWith("troupe-client-"))
+                    .findAny()
+                    .orElseThrow();
+            assertThat(Files.size(archive)).isLessThan(30L << 20);
+            return archive;
+        }
+    }
+
     /** With a low priority, because another class runs a cluster meanwhile. */
     private static Path build(Path dist) throws IOException {
         String script = Machines.CHECKOUT.resolve("packaging/package.sh").toString();
@@ -127,7 +142,7 @@ class ITPackage {
         assertThat(result.exitCode()).as(result.said()).isZero();
         try (Stream<Path> listed = Files.list(dist)) {
             List<Path> files = listed.toList();
-            assertThat(files).anyMatch(file -> file.toString().endsWith(".tar.gz"));
+            assertThat(files).anyMatch(file -> file.toString().matches(".*-linux-\\w+\\.tar\\.gz"));
             return files.stream()
                     .filter(file -> file.toString().endsWith(".deb"))
                     .findAny()

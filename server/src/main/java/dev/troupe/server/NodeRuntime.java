@@ -19,6 +19,9 @@ import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.adapter.simulated.SimulatedRuntime;
+import dev.troupe.node.chaos.ChaosSettings;
+import dev.troupe.node.chaos.CrashHold;
+import dev.troupe.node.chaos.NodeDamage;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.server.KubeletReviews;
@@ -36,6 +39,7 @@ import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.server.jvm.MailboxMetrics;
 import dev.troupe.server.network.IngressWiring;
 import dev.troupe.server.network.PodNetworking;
@@ -44,6 +48,7 @@ import dev.troupe.service.Omissions;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.storage.SimulatedVolumes;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,6 +75,8 @@ final class NodeRuntime {
 
     private static final String SIZE_LIMIT = "annotations." + ConfigUtil.quoteString(SizeLimit.KEY);
 
+    private static final String FORK = "troupe.fork";
+
     private final NodeConfig node;
     private final NodeAgentSettings settings;
     private final ContainerRuntime runtime;
@@ -78,6 +85,8 @@ final class NodeRuntime {
     private final ImageStore images;
     private final ImageMounts imageVolumes;
     private final UsageMeter meter;
+    private final NodeDamage damage;
+    private final boolean isOfFork;
     private final Executor blocking = Executors.newVirtualThreadPerTaskExecutor();
 
     private NodeRuntime(
@@ -85,7 +94,7 @@ final class NodeRuntime {
             NodeAgentSettings settings,
             ContainerRuntime runtime,
             Optional<PodNetworking> network,
-            IngressSettings ingress,
+            Config config,
             ImageStore images,
             ImageMounts imageVolumes,
             Supplier<Optional<Long>> runtimePid) {
@@ -93,10 +102,12 @@ final class NodeRuntime {
         this.settings = settings;
         this.runtime = runtime;
         this.network = network;
-        this.ingress = ingress;
+        this.ingress = IngressSettings.from(config);
         this.images = images;
         this.imageVolumes = imageVolumes;
         this.meter = new UsageMeter(settings, runtime, runtimePid);
+        this.damage = new NodeDamage(ChaosSettings.from(config), node.address(), new CrashHold(node.run()), runtime);
+        this.isOfFork = config.getBoolean(FORK);
     }
 
     /** Creates the pod network and starts the container runtime, or adopts the running one. Blocks. */
@@ -110,16 +121,17 @@ final class NodeRuntime {
                         "annotations." + ConfigUtil.quoteString(CaRotationKeys.SUPPORT_ANNOTATION),
                         ConfigValueFactory.fromAnyRef("true"))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
-        IngressSettings ingress = IngressSettings.from(config);
         if (node.runtime().equals("simulated")) {
             NoImages none = new NoImages(node.data());
-            SimulatedRuntime simulated = new SimulatedRuntime(IpNetwork.parse(node.podSubnet()));
+            SimulatedRuntime simulated = config.getBoolean(FORK)
+                    ? SimulatedRuntime.ofFork(IpNetwork.parse(node.podSubnet()))
+                    : new SimulatedRuntime(IpNetwork.parse(node.podSubnet()));
             return new NodeRuntime(
                     node,
                     NodeAgentSettings.of(agent),
                     simulated,
                     Optional.empty(),
-                    ingress,
+                    config,
                     none,
                     none,
                     Optional::empty);
@@ -149,8 +161,7 @@ final class NodeRuntime {
                             ConfigValueFactory.fromAnyRef(
                                     LinuxStorage.sizeLimit().text())));
             ContainerdImages images = new ContainerdImages(containerd);
-            return new NodeRuntime(
-                    node, settings, runtime, Optional.of(network), ingress, images, images, process::pid);
+            return new NodeRuntime(node, settings, runtime, Optional.of(network), config, images, images, process::pid);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the container runtime: " + Failures.text(e), e);
         }
@@ -186,21 +197,13 @@ final class NodeRuntime {
         });
         EndpointDrain rotation =
                 network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
+        VolumeManager volumes = isOfFork
+                ? new SimulatedVolumes(settings.paths().state())
+                : Volumes.start(system, node, settings.paths(), imageVolumes, objects, feed, events, clock, blocking);
         CompletableFuture<Long> ready = new CompletableFuture<>();
         ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(
                 NodeAgentSupervisor.create(new NodeAgent.Parts(
-                        settings,
-                        runtime,
-                        objects,
-                        feed,
-                        Volumes.start(
-                                system, node, settings.paths(), imageVolumes, objects, feed, events, clock, blocking),
-                        events,
-                        lease,
-                        rotation,
-                        clock,
-                        blocking,
-                        ready)),
+                        settings, runtime, objects, feed, volumes, events, lease, rotation, clock, blocking, ready)),
                 "node-agent",
                 Props.empty());
         system.scheduler()
@@ -235,7 +238,8 @@ final class NodeRuntime {
     /** Starts to serve a kubelet's API. */
     KubeletServer startEndpoint(NodeTrust link, KubeletReviews reviews, ChangeFeed feed, InstantSource clock)
             throws InterruptedException, TimeoutException {
-        return StartStep.await(KubeletServer.start(node.address(), link, access(feed), images, reviews, feed, clock)
+        return StartStep.await(KubeletServer.start(
+                        node.address(), link, access(feed), images, Optional.of(damage), reviews, feed, clock)
                 .toCompletableFuture());
     }
 

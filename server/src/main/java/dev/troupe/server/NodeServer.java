@@ -3,6 +3,8 @@ package dev.troupe.server;
 import com.typesafe.config.Config;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.node.chaos.ChaosSettings;
+import dev.troupe.node.chaos.CrashHold;
 import dev.troupe.server.jvm.CollectorPriority;
 import dev.troupe.server.jvm.OldGeneration;
 import dev.troupe.server.settings.NodeConfig;
@@ -48,6 +50,8 @@ public final class NodeServer {
      * @throws Exception if a part cannot be started; the JVM should end then
      */
     public static void run(Config config, SharedCertificate database) throws Exception {
+        new CrashHold(NodeConfig.from(config).run())
+                .await(ChaosSettings.from(config).longestFault());
         AddressCheck.require(NodeConfig.from(config).address());
         CollectorPriority.raise();
         OldGeneration.keepSmall();

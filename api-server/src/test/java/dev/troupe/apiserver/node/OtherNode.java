@@ -16,6 +16,7 @@ import dev.troupe.testkit.Builders;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Another node in a fixture's cluster, with its own endpoint and the pod {@code default/far}. */
@@ -48,7 +49,8 @@ public final class OtherNode implements AutoCloseable {
     }
 
     private OtherNode(NodeTrust link, ChangeFeed feed, KubeletReviews reviews) {
-        endpoint = KubeletServer.start("127.0.0.1", link, pods, images, reviews, feed, InstantSource.system())
+        endpoint = KubeletServer.start(
+                        "127.0.0.1", link, pods, images, Optional.empty(), reviews, feed, InstantSource.system())
                 .toCompletableFuture()
                 .join();
     }

@@ -108,7 +108,8 @@ public final class ChaosServer {
     private void run(ChaosRunObject object, ChaosRunApi api, ClusterUnderChaos cluster) throws InterruptedException {
         ChaosSession session;
         try {
-            session = ChaosSession.prepare(directory, PlanFile.parse(object.plan()), object.isForced(), say);
+            session = ChaosSession.prepare(
+                    LocalTarget.in(directory, say), PlanFile.parse(object.plan()), object.isForced(), say);
         } catch (IOException | RuntimeException refused) {
             write(api, object, ChaosRunStatus.of(RunPhase.REFUSED, Failures.text(refused)));
             return;

@@ -6,8 +6,6 @@ import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.chaos.client.Survival;
 import dev.troupe.cli.chaos.client.Violation;
 import dev.troupe.cli.chaos.client.WriteHistory;
-import dev.troupe.cli.local.ClusterDirectory;
-import dev.troupe.cli.local.LocalCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,27 +16,22 @@ import java.util.function.Consumer;
 
 /** One run of a plan that fits its cluster. */
 public final class ChaosSession {
+    /** Of the namespaces that runs create. */
+    static final String PREFIX = "troupe-chaos-";
+
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final int RADIX = 36;
 
-    private final ClusterDirectory directory;
-    private final LocalCluster local;
+    private final ChaosTarget target;
     private final ClusterUnderChaos cluster;
     private final ChaosPlan plan;
     private final DamageLimits limits;
     private final RunProgress progress;
 
-    private ChaosSession(
-            ClusterDirectory directory,
-            LocalCluster local,
-            ClusterUnderChaos cluster,
-            ChaosPlan plan,
-            DamageLimits limits,
-            RunProgress progress) {
-        this.directory = directory;
-        this.local = local;
-        this.cluster = cluster;
+    private ChaosSession(ChaosTarget target, ChaosPlan plan, DamageLimits limits, RunProgress progress) {
+        this.target = target;
+        this.cluster = target.cluster();
         this.plan = plan;
         this.limits = limits;
         this.progress = progress;
@@ -50,23 +43,19 @@ public final class ChaosSession {
      * @param isForced whether the majority of the control nodes, or the database, may be broken
      * @param say receives progress messages, a line each
      * @throws IllegalArgumentException if the plan does not fit the cluster, with all reasons
-     * @throws IllegalStateException if there is no cluster, or another process runs a plan in it
      */
-    public static ChaosSession prepare(
-            ClusterDirectory directory, ChaosPlan plan, boolean isForced, Consumer<String> say)
-            throws IOException, InterruptedException {
-        LocalCluster local = new LocalCluster(directory, say);
-        ClusterUnderChaos cluster = ClusterUnderChaos.in(directory, local);
-        new ChaosRepair(directory, say).refuseSecondRun();
-        ClusterFacts facts = cluster.facts(plan, local.disk());
-        List<String> problems = new ArrayList<>(PlanCheck.problems(plan, facts, isForced));
+    public static ChaosSession prepare(ChaosTarget target, ChaosPlan plan, boolean isForced, Consumer<String> say)
+            throws InterruptedException {
+        ClusterFacts facts = target.facts(plan);
+        List<String> problems = new ArrayList<>(target.problems(plan));
+        problems.addAll(PlanCheck.problems(plan, facts, isForced));
         problems.addAll(ChaosClients.problems(plan.urls()));
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(
                     "nothing was broken, because of the plan:\n  " + String.join("\n  ", problems));
         }
         DamageLimits limits = new DamageLimits(plan.nodes(), plan.pods(), facts.controlNodes(), isForced);
-        return new ChaosSession(directory, local, cluster, plan, limits, new RunProgress(say));
+        return new ChaosSession(target, plan, limits, new RunProgress(say));
     }
 
     /** Ends the run early, or lets it begin no fault. */
@@ -81,16 +70,14 @@ public final class ChaosSession {
 
     /** Runs the plan, and repairs everything, also if a signal ends this process. */
     public RunReport run() throws IOException, InterruptedException {
-        ChaosRepair repair = new ChaosRepair(directory, progress::say);
         // The namespace of an earlier run may still be terminating.
-        ConfigMaps objects = new ConfigMaps("troupe-chaos-" + Long.toString(System.currentTimeMillis(), RADIX));
-        OpenDamage open = new OpenDamage(repair.file(), objects.namespace());
+        ConfigMaps objects = new ConfigMaps(PREFIX + Long.toString(System.currentTimeMillis(), RADIX));
         WriteHistory history = new WriteHistory();
-        try (RepairProcess afterCrash = RepairProcess.start(directory, objects.namespace())) {
+        try (ChaosTarget.Hosts hosts = target.open(objects.namespace())) {
             create(objects);
             PlanRun run = new PlanRun(
                     limits,
-                    new ClusterFaults(local, cluster, open, objects, history),
+                    new ClusterFaults(cluster, hosts, objects, history),
                     cluster::down,
                     RECOVERY_TIMEOUT,
                     progress);
@@ -101,8 +88,7 @@ public final class ChaosSession {
                 return run(run, objects, history);
             } finally {
                 try {
-                    repair.repair();
-                    afterCrash.dismiss();
+                    hosts.finish();
                 } finally {
                     over.countDown();
                     forget(atSignal);

@@ -6,7 +6,6 @@ import dev.troupe.cli.chaos.client.ClusterHealth;
 import dev.troupe.cli.chaos.client.ConfigMaps;
 import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.chaos.client.WriteHistory;
-import dev.troupe.cli.local.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,28 +13,18 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Breaks pods, nodes, links and the database of a local cluster. */
+/** Finds what faults hit, has it broken, and waits for its recovery. */
 final class ClusterFaults implements Breakage.Cause {
-    private final LocalCluster local;
     private final ClusterUnderChaos cluster;
-    private final ClusterDamage damage;
-    private final OpenDamage open;
+    private final ChaosTarget.Hosts hosts;
     private final ConfigMaps objects;
     private final WriteHistory history;
     private final Random random = new Random();
 
-    /**
-     * Creates the faults.
-     *
-     * @param open receives all damage that does not repair itself
-     * @param objects where checks write
-     */
-    ClusterFaults(
-            LocalCluster local, ClusterUnderChaos cluster, OpenDamage open, ConfigMaps objects, WriteHistory history) {
-        this.local = local;
+    /** @param objects where checks write */
+    ClusterFaults(ClusterUnderChaos cluster, ChaosTarget.Hosts hosts, ConfigMaps objects, WriteHistory history) {
         this.cluster = cluster;
-        this.damage = new ClusterDamage(local);
-        this.open = open;
+        this.hosts = hosts;
         this.objects = objects;
         this.history = history;
     }
@@ -44,30 +33,16 @@ final class ClusterFaults implements Breakage.Cause {
     public Breakage begin(PlannedFault fault) throws InterruptedException {
         return fault.pods().isPresent()
                 ? hit(fault.action(), fault.pods().get())
-                : inflict(fault, fault.damage(cluster.hosts()));
-    }
-
-    private Breakage inflict(PlannedFault fault, List<Damage> all) {
-        Breakage breakage = new BrokenHosts(fault.node().isEmpty() ? List.of() : List.of(fault.node()), all);
-        try {
-            for (Damage each : all) {
-                open.add(each);
-                damage.inflict(each);
-            }
-        } catch (RuntimeException failed) {
-            breakage.repair();
-            throw failed;
-        }
-        return breakage;
+                : new BrokenHosts(fault.node().isEmpty() ? List.of() : List.of(fault.node()), hosts.inflict(fault));
     }
 
     private final class BrokenHosts implements Breakage {
         private final List<String> nodes;
-        private final List<Damage> all;
+        private final Runnable repair;
 
-        BrokenHosts(List<String> nodes, List<Damage> all) {
+        BrokenHosts(List<String> nodes, Runnable repair) {
             this.nodes = nodes;
-            this.all = all;
+            this.repair = repair;
         }
 
         @Override
@@ -77,10 +52,7 @@ final class ClusterFaults implements Breakage.Cause {
 
         @Override
         public void repair() {
-            for (Damage each : all) {
-                damage.repair(each);
-                open.remove(each);
-            }
+            repair.run();
         }
 
         @Override
@@ -94,7 +66,10 @@ final class ClusterFaults implements Breakage.Cause {
     private Breakage hit(FaultAction action, PodTarget target) throws InterruptedException {
         try (Connection connection = cluster.connect()) {
             List<JsonNode> pods = PodSelection.replaceable(connection.read(ClusterUnderChaos.path(target)));
-            List<JsonNode> chosen = PodSelection.some(pods, target.count(), random);
+            List<JsonNode> allowed = pods.stream()
+                    .filter(pod -> hosts.allows(PodSelection.node(pod)))
+                    .toList();
+            List<JsonNode> chosen = PodSelection.some(allowed, target.count(), random);
             if (chosen.isEmpty()) {
                 throw new IllegalStateException("no pod is Ready");
             }
@@ -105,7 +80,7 @@ final class ClusterFaults implements Breakage.Cause {
                     hit.add(pod.at("/metadata/uid").asText());
                 } else {
                     List<String> containers = PodSelection.containers(pod);
-                    local.node(pod.at("/spec/nodeName").asText()).killContainers(containers);
+                    hosts.killContainers(PodSelection.node(pod), containers);
                     hit.addAll(containers);
                 }
             }

@@ -10,8 +10,6 @@ import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.cli.local.LocalDisk;
-import dev.troupe.cli.local.LocalHost;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -25,31 +23,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A running local cluster, as the plan and the clients see it.
+ * A running cluster, as the plan and the clients see it.
  *
- * @param state its nodes
+ * @param servers the URLs of the API; in a local cluster, one for each control node
  * @param administrator uses the API at the address in the kubeconfig
  */
-record ClusterUnderChaos(ClusterState state, Credentials administrator) {
+record ClusterUnderChaos(List<String> nodes, List<String> controlNodes, List<URI> servers, Credentials administrator) {
     private static final String NAMESPACES = "/api/v1/namespaces";
 
     /**
-     * The cluster in this directory.
+     * The local cluster in this directory.
      *
      * @throws IllegalStateException if there is none
      */
     static ClusterUnderChaos in(ClusterDirectory directory, LocalCluster local) throws IOException {
         ClusterState state = local.state()
-                .orElseThrow(() -> new IllegalStateException(
-                        "no cluster in " + directory.root() + "; troupe chaos breaks clusters of troupe up"));
-        return new ClusterUnderChaos(state, Credentials.read(directory.kubeconfig()));
-    }
-
-    /** The URL of the API on every control node. */
-    List<URI> servers() {
-        return state.controlNodes().stream()
+                .orElseThrow(
+                        () -> new IllegalStateException("no cluster in " + directory.root() + "; run troupe up first"));
+        List<URI> servers = state.controlNodes().stream()
                 .map(node -> URI.create("https://" + node.address() + ':' + LocalCluster.API_PORT))
                 .toList();
+        return new ClusterUnderChaos(
+                names(state.nodes()), names(state.controlNodes()), servers, Credentials.read(directory.kubeconfig()));
     }
 
     /** A connection that uses another control node when one fails. */
@@ -60,15 +55,6 @@ record ClusterUnderChaos(ClusterState state, Credentials administrator) {
     /** A connection to the address that clients use. */
     Connection connectAsClient() {
         return new Connection(administrator, List.of(administrator.server()), 0);
-    }
-
-    List<String> nodes() {
-        return names(state.nodes());
-    }
-
-    /** Nodes, and the database's host if there is one. */
-    List<String> hosts() {
-        return names(state.hosts());
     }
 
     private static List<String> names(List<NodeState> nodes) {
@@ -83,8 +69,14 @@ record ClusterUnderChaos(ClusterState state, Credentials administrator) {
         return down;
     }
 
-    /** Reads what a plan is compared with. */
-    ClusterFacts facts(ChaosPlan plan, LocalDisk disk) throws InterruptedException {
+    /** Reads what a plan is compared with. {@link ClusterFacts} explains the arguments. */
+    ClusterFacts facts(
+            ChaosPlan plan,
+            boolean hasDatabaseHost,
+            boolean canDelay,
+            boolean hasContainers,
+            Optional<String> diskSharedWith)
+            throws InterruptedException {
         try (Connection connection = connect()) {
             Set<String> namespaces = new HashSet<>();
             connection
@@ -108,15 +100,12 @@ record ClusterUnderChaos(ClusterState state, Credentials administrator) {
             }
             return new ClusterFacts(
                     nodes(),
-                    names(state.controlNodes()),
+                    controlNodes,
                     down(),
-                    state.databaseHost().isPresent(),
-                    plan.faults().stream().anyMatch(fault -> fault.action() == FaultAction.DELAY_NODE)
-                            && LocalHost.canDelay(),
-                    state.runtime().equals("containerd"),
-                    plan.faults().stream().anyMatch(fault -> fault.action() == FaultAction.FILL_DISK)
-                            ? disk.sharedWith()
-                            : Optional.empty(),
+                    hasDatabaseHost,
+                    canDelay,
+                    hasContainers,
+                    diskSharedWith,
                     namespaces,
                     pods,
                     wrongSelectors);

@@ -34,6 +34,10 @@ final class PodSelection {
         return List.copyOf(shuffled.subList(0, Math.min(count, shuffled.size())));
     }
 
+    static String node(JsonNode pod) {
+        return pod.at("/spec/nodeName").asText();
+    }
+
     /** The ids of a pod's running containers, as the runtime knows them. */
     static List<String> containers(JsonNode pod) {
         return pod.at("/status/containerStatuses")

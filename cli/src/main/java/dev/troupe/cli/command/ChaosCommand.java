@@ -4,12 +4,19 @@ import dev.troupe.cli.chaos.ChaosPlan;
 import dev.troupe.cli.chaos.ChaosRepair;
 import dev.troupe.cli.chaos.ChaosServer;
 import dev.troupe.cli.chaos.ChaosSession;
+import dev.troupe.cli.chaos.ChaosTarget;
+import dev.troupe.cli.chaos.LocalTarget;
+import dev.troupe.cli.chaos.MachineTarget;
 import dev.troupe.cli.chaos.PlanFile;
 import dev.troupe.cli.chaos.RunReport;
+import dev.troupe.cli.client.ClientArchive;
+import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.host.terminal.TerminalStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe chaos}. */
 @Command(
         name = "chaos",
-        description = "Breaks parts of the local cluster by a plan, and reports what clients saw.",
+        description = "Breaks parts of a cluster by a plan, and reports what clients saw.",
         subcommands = {ChaosCommand.Run.class, ChaosCommand.Serve.class, ChaosCommand.Stop.class})
 public final class ChaosCommand implements Callable<Integer> {
     private static final int USAGE = 2;
@@ -35,11 +42,12 @@ public final class ChaosCommand implements Callable<Integer> {
             name = "run",
             description = {
                 "Runs a plan, repairs everything, and reports what clients saw meanwhile.",
-                "Ctrl-C and troupe chaos stop end it early; then everything is repaired, too."
+                "Ctrl-C, and for a local cluster troupe chaos stop, end it early; then everything is repaired, too.",
+                "Nodes on machines take faults only if their setting troupe.chaos.enabled is true."
             })
     public static final class Run implements Callable<Integer> {
         @Mixin
-        private DirectoryOption where = new DirectoryOption();
+        private ClusterOptions cluster = new ClusterOptions();
 
         @Parameters(paramLabel = "FILE", description = "The plan, in YAML.")
         private Path file = Path.of("");
@@ -52,8 +60,14 @@ public final class ChaosCommand implements Callable<Integer> {
         @Override
         public Integer call() throws IOException, InterruptedException {
             ChaosPlan plan = PlanFile.read(file);
-            RunReport report = ChaosSession.prepare(where.directory(), plan, force, TerminalStream.messages(System.err))
-                    .run();
+            Consumer<String> say = TerminalStream.messages(System.err);
+            Optional<ClusterDirectory> local = cluster.local(new LayoutOptions().layout());
+            if (local.isPresent()) {
+                ClientArchive.refuse("troupe chaos run in a local cluster");
+            }
+            ChaosTarget target =
+                    local.isPresent() ? LocalTarget.in(local.get(), say) : MachineTarget.of(cluster.credentials(), say);
+            RunReport report = ChaosSession.prepare(target, plan, force, say).run();
             report.lines().forEach(TerminalStream.messages(System.out));
             return report.isGood() ? 0 : 1;
         }
@@ -78,7 +92,7 @@ public final class ChaosCommand implements Callable<Integer> {
     }
 
     /** {@code troupe chaos stop}. */
-    @Command(name = "stop", description = "Ends a run, and returns when everything is repaired.")
+    @Command(name = "stop", description = "Ends a run in a local cluster, and returns when everything is repaired.")
     public static final class Stop implements Callable<Integer> {
         @Mixin
         private DirectoryOption where = new DirectoryOption();

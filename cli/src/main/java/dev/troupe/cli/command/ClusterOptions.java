@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.cli.client.ClientArchive;
 import dev.troupe.cli.client.ClusterSearch;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.join.NodeDirectories;
@@ -76,9 +77,9 @@ public final class ClusterOptions {
         return Optional.empty();
     }
 
-    /** Whether the selected cluster is that of this machine's node. */
+    /** Whether the selected cluster is that of this machine's node. The client alone cannot use a node's files. */
     boolean isOf(NodeDirectories machine) throws IOException {
-        return search(machine).selects(machine.adminConf());
+        return !ClientArchive.isRunning() && search(machine).selects(machine.adminConf());
     }
 
     /** Whether an option selects a kubeconfig or a context. */

@@ -1,11 +1,13 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.fork.Fork;
+import dev.troupe.cli.fork.ForkSource;
+import dev.troupe.cli.fork.UnprivilegedFork;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.cli.local.ClusterDirectory;
-import dev.troupe.cli.local.ClusterState;
-import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.cli.local.LocalRestoration;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,11 +22,16 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe fork}. */
 @Command(
         name = "fork",
-        description =
-                "Starts a second cluster on this machine that begins with the state of a running local cluster, to"
-                        + " try a change on. It has as many nodes, simulates containers, and cannot reach other networks.",
+        description = {
+            "Starts a copy of a running cluster on this machine, to try a change on. It has the same nodes, simulates"
+                    + " containers and volumes, and cannot reach other networks.",
+            "With root it is a local cluster. Without root it runs until Ctrl-C, and is then removed."
+        },
         footer = {"", RestoreCommand.TIME_HELP})
 public final class ForkCommand implements Callable<Integer> {
+    /** Each is a JVM. */
+    private static final int MOST_NODES = 20;
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -34,39 +41,54 @@ public final class ForkCommand implements Callable<Integer> {
     @Option(names = "--at", paramLabel = "TIME", description = "Begins with the state at this time (default: now).")
     private @Nullable String at;
 
+    @Option(
+            names = "--nodes",
+            description =
+                    "Runs at most so many of the nodes, the control nodes first. The others are lost (default: 20).")
+    private int nodes = MOST_NODES;
+
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
-        ClusterDirectory source = cluster.local(new LayoutOptions().layout())
-                .orElseThrow(() -> new IllegalStateException(
-                        "fork copies only local clusters, and none is selected; run troupe up first, or use --dir"));
-        ClusterState original =
-                new LocalCluster(source, System.err::println).state().orElseThrow();
+        if (nodes < 1 || nodes > MOST_NODES) {
+            throw new IllegalArgumentException("--nodes " + nodes + ": must be between 1 and " + MOST_NODES);
+        }
         ClusterDirectory directory = ClusterDirectory.of(folder);
         if (Files.exists(directory.root())) {
             throw new IllegalArgumentException(directory.root() + " exists; name a new directory");
         }
-        LocalCluster.Spec like = LocalCluster.Spec.of(original);
-        LocalCluster.Spec spec =
-                new LocalCluster.Spec(like.nodes(), like.controlNodes(), "embedded", "simulated", true, like.network());
-        LocalCluster fork = new LocalCluster(directory, System.err::println);
-        Path backup = Files.createTempFile("troupe-fork", ".backup");
-        Path keys = SecretKeysFile.of(backup);
-        try {
-            BackupCommand.write(Credentials.read(source.kubeconfig()), backup, keys);
-            System.out.print(new LocalRestoration(directory)
-                    .restore(new LocalRestoration.Source(backup, keys, false, moment), spec));
-        } catch (IOException | RuntimeException e) {
-            fork.purge();
-            throw e;
-        } finally {
-            Files.deleteIfExists(keys);
-            Files.deleteIfExists(backup);
+        boolean isRoot = "root".equals(System.getProperty("user.name"));
+        if (!isRoot) {
+            UnprivilegedFork.check();
         }
-        fork.up(spec);
-        System.out.printf(
-                "The new cluster is ready.%n  export KUBECONFIG=%s%nTo remove it: troupe down --purge --dir %s%n",
-                directory.kubeconfig(), directory.root());
+        Credentials original = cluster.credentials();
+        ForkSource source = ForkSource.read(original, nodes);
+        if (!source.leftOut().isEmpty()) {
+            System.err.println("the copy does not run " + String.join(", ", source.leftOut()));
+        }
+        Fork fork = new Fork(source, download(original, directory.root()), moment);
+        if (isRoot) {
+            fork.start(directory, System.err::println);
+            System.out.printf(
+                    "The new cluster is ready.%n  export KUBECONFIG=%s%nTo remove it: troupe down --purge --dir %s%n",
+                    directory.kubeconfig(), directory.root());
+        } else {
+            new UnprivilegedFork(directory.root()).run(fork);
+        }
         return 0;
+    }
+
+    /** Into the copy's directory, so that whoever removes an interrupted copy also removes the keys of its Secrets. */
+    private static Path download(Credentials original, Path root) throws IOException {
+        System.err.println("copying the journal from " + original.server());
+        Path backup = root.resolve("_original.backup");
+        DurableFiles.createDirectories(root);
+        try {
+            BackupCommand.write(original, backup, SecretKeysFile.of(backup));
+            return backup;
+        } catch (IOException | RuntimeException e) {
+            FileTrees.delete(root);
+            throw e;
+        }
     }
 }

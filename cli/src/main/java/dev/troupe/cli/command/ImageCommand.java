@@ -1,6 +1,7 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.Failures;
+import dev.troupe.cli.client.ClientArchive;
 import dev.troupe.cli.client.NodeImages;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.local.ClusterDirectory;
@@ -65,9 +66,10 @@ public final class ImageCommand implements Callable<Integer> {
             }
             NodeDirectories layout = machine.layout();
             Optional<ClusterDirectory> local = selected.local(layout);
-            if (local.isEmpty() && (all || selected.namesKubeconfig())) {
+            if (local.isEmpty() && (all || selected.namesKubeconfig() || ClientArchive.isRunning())) {
                 return toAllNodes(layout);
             }
+            ClientArchive.refuse("troupe image load for a local cluster");
             ClusterDirectory directory = local.orElse(selected.directory());
             if (!directory.hasCluster() && Files.exists(layout.nodeConf())) {
                 return toThisNode(layout);

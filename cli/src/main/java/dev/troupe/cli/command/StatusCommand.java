@@ -82,6 +82,27 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
+    /**
+     * The JSON output for a cluster of machines. What it shares with {@link Status} has the same path.
+     *
+     * @param parts of the control node that answers at the API's address
+     */
+    record MachinesStatus(
+            List<MachineParts> nodes,
+            Api api,
+            Readiness parts,
+            @Nullable JournalMembers journal,
+            @Nullable Map<String, BackupReport> backups) {}
+
+    /** @param waiting its parts that wait for ports of other programs; null for none */
+    record MachineParts(
+            Machine node,
+            String state,
+            @Nullable String ociRuntime,
+            @Nullable String waiting) {}
+
+    record Machine(String name) {}
+
     record Api(String server, String kubeconfig) {}
 
     record Database(String kind) {}
@@ -161,12 +182,16 @@ public final class StatusCommand implements Callable<Integer> {
         return URI.create("https://" + node.address() + ':' + LocalCluster.API_PORT);
     }
 
+    private static void printJson(Object status) throws IOException {
+        System.out.println(JsonMapper.builder()
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .build()
+                .writeValueAsString(status));
+    }
+
     private void print(Status status) throws IOException {
         if (format.equals("json")) {
-            System.out.println(JsonMapper.builder()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .build()
-                    .writeValueAsString(status));
+            printJson(status);
             return;
         }
         System.out.printf(
@@ -220,7 +245,6 @@ public final class StatusCommand implements Callable<Integer> {
             server = any.server();
         }
         Readiness readiness = Readiness.of(credentials, server);
-        System.out.printf("api       %s%nkubeconfig %s%n", credentials.server(), cluster.kubeconfig());
         // Without a majority no node has the shared address.
         Path file = machine.layout().nodeConf();
         Config node = selected.isOf(machine.layout()) && Files.isReadable(file)
@@ -231,23 +255,46 @@ public final class StatusCommand implements Callable<Integer> {
                         server,
                         URI.create("https://" + node.getString(OWN_ADDRESS) + ':' + node.getInt("troupe.api.port")))
                 : List.of(server);
-        JournalStatus.of(credentials, servers)
-                .map(JournalStatus::lines)
-                .orElse(List.of())
-                .forEach(System.out::println);
-        NodeConditions nodes = NodeConditions.of(credentials, List.of(server));
-        BackupStatus.of(credentials, servers)
-                .map(reports -> BackupStatus.lines(reports, nodes.byName(), Instant.now()))
-                .orElse(List.of())
-                .forEach(System.out::println);
-        nodes.byName().forEach((name, state) -> {
-            String runtime = nodes.ociRuntimes().get(name);
-            System.out.printf("%-9s %s%s%n", name, state, runtime == null ? "" : ", containers by " + runtime);
-            print(
-                    "waiting",
-                    nodes.waiting().containsKey(name) ? List.of(nodes.waiting().get(name)) : List.of());
-        });
-        print(readiness);
+        NodeConditions conditions = NodeConditions.of(credentials, List.of(server));
+        List<MachineParts> nodes = conditions.byName().keySet().stream()
+                .map(name -> new MachineParts(
+                        new Machine(name),
+                        conditions.of(name),
+                        conditions.ociRuntimes().get(name),
+                        conditions.waiting().get(name)))
+                .toList();
+        MachinesStatus status = new MachinesStatus(
+                nodes,
+                new Api(credentials.server().toString(), cluster.kubeconfig().toString()),
+                readiness,
+                JournalStatus.of(credentials, servers).orElse(null),
+                BackupStatus.of(credentials, servers).orElse(null));
+        if (format.equals("json")) {
+            printJson(status);
+        } else {
+            print(status, conditions.byName());
+        }
         return readiness.isReady() ? 0 : NOT_RUNNING;
+    }
+
+    private static void print(MachinesStatus status, Map<String, String> states) {
+        System.out.printf(
+                "api       %s%nkubeconfig %s%n",
+                status.api().server(), status.api().kubeconfig());
+        if (status.journal() != null) {
+            JournalStatus.lines(status.journal()).forEach(System.out::println);
+        }
+        if (status.backups() != null) {
+            BackupStatus.lines(status.backups(), states, Instant.now()).forEach(System.out::println);
+        }
+        for (MachineParts each : status.nodes()) {
+            System.out.printf(
+                    "%-9s %s%s%n",
+                    each.node().name(),
+                    each.state(),
+                    each.ociRuntime() == null ? "" : ", containers by " + each.ociRuntime());
+            print("waiting", each.waiting() == null ? List.of() : List.of(each.waiting()));
+        }
+        print(status.parts());
     }
 }

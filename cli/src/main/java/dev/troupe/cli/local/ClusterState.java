@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored settings of a local cluster.
@@ -62,8 +63,20 @@ public record ClusterState(
      * @param address its address on the underlay
      * @param number from 1
      * @param worker whether it only runs pods; false in clusters of older versions
+     * @param original null unless the cluster is a fork
      */
-    public record NodeState(String name, String address, int number, boolean worker) {
+    public record NodeState(
+            String name,
+            String address,
+            int number,
+            boolean worker,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            OriginalNode original) {
+        public NodeState(String name, String address, int number, boolean worker) {
+            this(name, address, number, worker, null);
+        }
+
         /** A node that hosts shards, serves the API and runs pods. */
         NodeState(String name, String address, int number) {
             this(name, address, number, false);

@@ -77,7 +77,11 @@ final class NodeConfiguration {
                 "troupe.machine.ready-file", directory.readyFile(node.name()).toString());
         settings.put("troupe.machine.runtime", cluster.runtime());
         settings.put("troupe.machine.network-name", "troupe-" + cluster.id() + "-" + node.name());
-        settings.put("troupe.machine.pod-subnet", cluster.network().podSubnet(node.number()));
+        settings.put(
+                "troupe.machine.pod-subnet",
+                node.original() == null
+                        ? cluster.network().podSubnet(node.number())
+                        : node.original().podSubnet());
         settings.put("troupe.joining.pod-cidr", cluster.network().podCidr());
         settings.put("troupe.joining.node-cidr-mask-size", cluster.network().nodePrefix());
         settings.put("troupe.joining.service-cidr", cluster.network().serviceCidr());
@@ -107,6 +111,9 @@ final class NodeConfiguration {
                             .toList());
         } else {
             settings.putAll(controlSettings(data));
+        }
+        if (node.original() != null) {
+            settings.putAll(node.original().settings());
         }
         return settings;
     }

@@ -1,6 +1,7 @@
 package dev.troupe.multijvm.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
@@ -12,6 +13,7 @@ import dev.troupe.multijvm.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,9 +73,9 @@ class ITPastStates {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES) // it starts a cluster several times
     void anEarlierStateContinuesInAnotherCluster() throws IOException {
+        Path parent = ClusterUnderTest.newDirectory();
         String past = write(workspace, workspace.api(), "tried", "then");
         write(workspace, workspace.api(), "tried", "now");
-        Path parent = ClusterUnderTest.newDirectory();
         Path root = parent.resolve("fork");
         LocalCluster copy = new LocalCluster(ClusterDirectory.of(root), System.err::println);
         CommandLineOfTroupe fork = new CommandLineOfTroupe(root);
@@ -86,6 +88,7 @@ class ITPastStates {
 
             Api api = Api.of(ClusterDirectory.of(root).kubeconfig());
             assertThat(value(api)).isEqualTo("then");
+            simulatesAllOfAPod(api, parent.resolve("volume"));
             String later = write(workspace, api, "tried", "in the fork");
             write(workspace, api, "tried", "a mistake");
             assertThat(value(workspace.api())).isEqualTo("now");
@@ -103,6 +106,26 @@ class ITPastStates {
             copy.purge();
             Files.deleteIfExists(parent);
         }
+    }
+
+    /** A real cluster's pods have init containers, probes, and volumes that must stay as they are. */
+    private void simulatesAllOfAPod(Api api, Path volume) {
+        Api.Answer made =
+                api.patch("apply-patch", workspace.path("pods/web") + "?fieldManager=test", """
+            {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": {
+              "automountServiceAccountToken": false,
+              "volumes": [{"name": "data", "hostPath": {"path": "%s", "type": "DirectoryOrCreate"}}],
+              "initContainers": [{"name": "first", "image": "web"}],
+              "containers": [{"name": "web", "image": "web", "readinessProbe": {"httpGet": {"port": 80}, "periodSeconds": 1},
+                              "volumeMounts": [{"name": "data", "mountPath": "/data", "subPath": "part"}]}]}}""".formatted(volume));
+        assertThat(made.code()).as(made.body()).isLessThan(300);
+        await("the pod is Ready")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> api.get(workspace.path("pods/web"))
+                        .json()
+                        .at("/status/containerStatuses/0/ready")
+                        .asBoolean());
+        assertThat(volume).doesNotExist();
     }
 
     private String value(Api api) {

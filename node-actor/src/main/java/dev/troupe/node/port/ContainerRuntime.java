@@ -22,6 +22,11 @@ public interface ContainerRuntime extends AutoCloseable {
 
     CompletionStage<RuntimeStatus> status();
 
+    /** Whether probes and hooks count as successful without a connection to their container. */
+    default boolean simulatesPorts() {
+        return false;
+    }
+
     /** Creates the pod's namespaces, network and cgroup, and starts the pause container. Returns the sandbox's id. */
     CompletionStage<String> runPodSandbox(SandboxConfig config);
 

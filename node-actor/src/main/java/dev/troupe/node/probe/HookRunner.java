@@ -50,6 +50,9 @@ public final class HookRunner {
                                         + result.exitCode() + ": " + result.stderrText());
                     });
         }
+        if (hook.getHttpGet() != null && runtime.simulatesPorts()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         if (hook.getHttpGet() != null) {
             return CompletableFuture.supplyAsync(
                     () -> http(hook, container, podAddress, limit.compareTo(HTTP_TIMEOUT) < 0 ? limit : HTTP_TIMEOUT),

@@ -45,6 +45,9 @@ public final class Prober {
         if (probe.getExec() != null) {
             return exec(probe.getExec(), instanceId, timeout);
         }
+        if (runtime.simulatesPorts()) {
+            return CompletableFuture.completedFuture(new ProbeAnswer.Success());
+        }
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {

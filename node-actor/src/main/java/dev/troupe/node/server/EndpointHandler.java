@@ -13,11 +13,13 @@ import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.NodeFault;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -39,6 +41,7 @@ final class EndpointHandler {
     private final PodStreams pods;
     private final KubeletPages pages;
     private final ImageUpload images;
+    private final Optional<ChaosRequests> chaos;
     private final ChangeFeed feed;
     private final InstantSource clock;
     private volatile @Nullable Consumer<String> moves;
@@ -48,12 +51,14 @@ final class EndpointHandler {
             PodStreams pods,
             KubeletPages pages,
             ImageUpload images,
+            Optional<ChaosRequests> chaos,
             ChangeFeed feed,
             InstantSource clock) {
         this.auth = auth;
         this.pods = pods;
         this.pages = pages;
         this.images = images;
+        this.chaos = chaos;
         this.feed = feed;
         this.clock = clock;
     }
@@ -99,6 +104,10 @@ final class EndpointHandler {
         }
         if (method == HttpMethod.POST && path.equals(KubeletServer.MOVED_PATH)) {
             moved(requestContext);
+            return;
+        }
+        if (path.equals(NodeFault.PATH)) {
+            chaos.orElseThrow(ApiException::noSuchPath).handle(method, requestContext);
             return;
         }
         if (ImageUpload.isAskedFor(method, path)) {

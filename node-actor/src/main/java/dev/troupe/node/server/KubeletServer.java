@@ -14,6 +14,7 @@ import dev.troupe.kubeletapi.stream.Dialer;
 import dev.troupe.kubeletapi.stream.PodAccess;
 import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.kubeletapi.stream.WebSockets;
+import dev.troupe.node.chaos.NodeDamage;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
@@ -25,6 +26,7 @@ import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.TrustOptions;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -61,6 +63,7 @@ public final class KubeletServer {
      * @param host the node's address
      * @param local the node's pods
      * @param images the node's images
+     * @param damage empty for a server that takes no faults
      * @param reviews for callers other than control nodes and administrators
      * @param feed to wait for changes that an API server has already seen, and for revoked certificates
      */
@@ -69,6 +72,7 @@ public final class KubeletServer {
             NodeTrust link,
             NodeAccess local,
             ImageStore images,
+            Optional<NodeDamage> damage,
             KubeletReviews reviews,
             ChangeFeed feed,
             InstantSource clock) {
@@ -82,6 +86,7 @@ public final class KubeletServer {
                 new PodStreams(PodAccess.local(local), Dialer.plain(vertx)),
                 new KubeletPages(link, local, feed, clock),
                 new ImageUpload(vertx, images),
+                damage.map(node -> new ChaosRequests(vertx, node)),
                 feed,
                 clock);
         HttpServer server = vertx.createHttpServer(options)

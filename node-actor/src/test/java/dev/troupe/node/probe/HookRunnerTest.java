@@ -32,6 +32,9 @@ class HookRunnerTest {
     private CompletionStage<ExecResult> answer = CompletableFuture.completedFuture(result(0));
     private final ContainerRuntime runtime = (ContainerRuntime) Proxy.newProxyInstance(
             ContainerRuntime.class.getClassLoader(), new Class<?>[] {ContainerRuntime.class}, (self, method, given) -> {
+                if (method.getName().equals("simulatesPorts")) {
+                    return false;
+                }
                 assertThat(method.getName()).isEqualTo("execSync");
                 asked.add(given[0] + " " + given[1] + " " + given[2]);
                 return answer;

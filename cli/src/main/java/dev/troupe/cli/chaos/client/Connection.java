@@ -38,14 +38,19 @@ public final class Connection implements AutoCloseable {
      * @param first the index of the server to use first
      */
     public Connection(Credentials credentials, List<URI> servers, int first) {
-        this(credentials.tls(), servers, first);
+        this(credentials.tls(), credentials.token(), servers, first);
     }
 
     /** A connection to any web server. */
     public Connection(SSLContext tls, List<URI> servers, int first) {
+        this(tls, "", servers, first);
+    }
+
+    private Connection(SSLContext tls, String token, List<URI> servers, int first) {
         this.servers = List.copyOf(servers);
         this.current = Math.floorMod(first, servers.size());
         this.client = RestClient.builder(server(), tls)
+                .bearerToken(token)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .responseTimeout(RESPONSE_TIMEOUT)
                 .accept(RestRequest.JSON)

@@ -56,6 +56,11 @@ public interface Behaviour {
         return new Fate.RunsUntilStopped();
     }
 
+    /** Whether probes and hooks over the network succeed without a connection. */
+    default boolean answersOnAllPorts() {
+        return false;
+    }
+
     /** What a running container uses at this moment. */
     default Usage usage(ContainerConfig container) {
         return Usage.LITTLE;

@@ -69,6 +69,16 @@ public final class SimulatedRuntime implements ContainerRuntime {
         this.host = new SimulatedHost(behaviour, clock, pods);
     }
 
+    /** For a node of {@code troupe fork}. @param pods the pods' address range */
+    public static SimulatedRuntime ofFork(IpNetwork pods) {
+        return new SimulatedRuntime(new ForkBehaviour(), InstantSource.system(), Timer.real(), pods);
+    }
+
+    @Override
+    public boolean simulatesPorts() {
+        return behaviour.answersOnAllPorts();
+    }
+
     /** Ends a container's main process from within, as if it had exited with this code. */
     public void exit(String containerId, int exitCode) {
         host.exit(containerId, exitCode);

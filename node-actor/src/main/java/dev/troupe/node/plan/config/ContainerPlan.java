@@ -249,6 +249,8 @@ public final class ContainerPlan {
         int position = pod.getSpec().getInitContainers().indexOf(container);
         if (position >= 0 && Pods.isSidecar(container)) {
             annotations.put(Labels.SIDECAR, Integer.toString(position));
+        } else if (position >= 0) {
+            annotations.put(Labels.INIT, "true");
         }
         return annotations;
     }

@@ -29,5 +29,8 @@ public final class Labels {
     /** A sidecar's position among the init containers. */
     public static final String SIDECAR = "dev.troupe.sidecar";
 
+    /** On an init container that must end before the next container starts. */
+    public static final String INIT = "dev.troupe.init";
+
     private Labels() {}
 }

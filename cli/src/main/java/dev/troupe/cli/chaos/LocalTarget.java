@@ -1,0 +1,124 @@
+package dev.troupe.cli.chaos;
+
+import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.cli.local.ClusterState;
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalHost;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A cluster of {@code troupe up}. This process breaks and repairs its hosts. */
+public final class LocalTarget extends ChaosTarget {
+    private final ClusterDirectory directory;
+    private final LocalCluster local;
+    private final ClusterState state;
+    private final ClusterUnderChaos cluster;
+    private final ChaosRepair repair;
+
+    private LocalTarget(ClusterDirectory directory, Consumer<String> say) throws IOException {
+        this.directory = directory;
+        this.local = new LocalCluster(directory, say);
+        this.cluster = ClusterUnderChaos.in(directory, local);
+        this.state = local.state().orElseThrow();
+        this.repair = new ChaosRepair(directory, say);
+    }
+
+    /**
+     * Repairs what a killed run has left.
+     *
+     * @throws IllegalStateException if there is no cluster, or another process runs a plan in it
+     */
+    public static ChaosTarget in(ClusterDirectory directory, Consumer<String> say)
+            throws IOException, InterruptedException {
+        LocalTarget target = new LocalTarget(directory, say);
+        target.repair.refuseSecondRun();
+        return target;
+    }
+
+    @Override
+    ClusterUnderChaos cluster() {
+        return cluster;
+    }
+
+    @Override
+    ClusterFacts facts(ChaosPlan plan) throws InterruptedException {
+        return cluster.facts(
+                plan,
+                state.databaseHost().isPresent(),
+                has(plan, FaultAction.DELAY_NODE) && LocalHost.canDelay(),
+                state.runtime().equals("containerd"),
+                has(plan, FaultAction.FILL_DISK) ? local.disk().sharedWith() : Optional.empty());
+    }
+
+    private static boolean has(ChaosPlan plan, FaultAction action) {
+        return plan.faults().stream().anyMatch(fault -> fault.action() == action);
+    }
+
+    @Override
+    List<String> problems(ChaosPlan plan) {
+        return List.of();
+    }
+
+    @Override
+    Hosts open(String namespace) throws IOException {
+        return new LocalHosts(new OpenDamage(repair.file(), namespace), RepairProcess.start(directory, namespace));
+    }
+
+    private final class LocalHosts implements Hosts {
+        private final ClusterDamage damage = new ClusterDamage(local);
+        private final OpenDamage open;
+        private final RepairProcess afterCrash;
+
+        LocalHosts(OpenDamage open, RepairProcess afterCrash) {
+            this.open = open;
+            this.afterCrash = afterCrash;
+        }
+
+        @Override
+        public Runnable inflict(PlannedFault fault) {
+            List<Damage> all =
+                    fault.damage(state.hosts().stream().map(NodeState::name).toList());
+            try {
+                for (Damage each : all) {
+                    open.add(each);
+                    damage.inflict(each);
+                }
+            } catch (RuntimeException failed) {
+                repair(all);
+                throw failed;
+            }
+            return () -> repair(all);
+        }
+
+        private void repair(List<Damage> all) {
+            for (Damage each : all) {
+                damage.repair(each);
+                open.remove(each);
+            }
+        }
+
+        @Override
+        public boolean allows(String node) {
+            return true;
+        }
+
+        @Override
+        public void killContainers(String node, List<String> ids) {
+            local.node(node).killContainers(ids);
+        }
+
+        @Override
+        public void finish() throws IOException, InterruptedException {
+            repair.repair();
+            afterCrash.dismiss();
+        }
+
+        @Override
+        public void close() throws IOException {
+            afterCrash.close();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.troupe.cli.fork;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ResourceListView;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.local.LocalFork;
+import dev.troupe.cli.local.LocalNetwork;
+import dev.troupe.cli.local.OriginalNode;
+import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.network.ServiceCidrs;
+import dev.troupe.protocol.node.NodeKeys;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * The shape of the cluster that is copied.
+ *
+ * @param nodes those that the copy runs, the control nodes first
+ * @param leftOut the names of the others
+ */
+public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, LocalNetwork network) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int USUAL_PODS = 110;
+    private static final IpNetwork OTHER_PODS = IpNetwork.parse("172.30.0.0/16");
+
+    /** @param most how many nodes the copy may run */
+    public static ForkSource read(Credentials credentials, int most) throws IOException {
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+            return of(
+                    api.get("/api/v1/nodes").send().orThrow("nodes").body(),
+                    api.get("/apis/networking.k8s.io/v1/servicecidrs/" + ServiceCidrs.DEFAULT)
+                            .send()
+                            .orThrow("the range of Services")
+                            .body()
+                            .at("/spec/cidrs/0")
+                            .asText(),
+                    most);
+        }
+    }
+
+    /** Node objects that no agent of Troupe has written stay objects. */
+    static ForkSource of(JsonNode nodeList, String serviceCidr, int most) {
+        List<NodeView> views = nodeList.path("items")
+                .valueStream()
+                .map(NodeView::of)
+                .filter(node -> node.status().kubeletVersion().endsWith("-troupe"))
+                .sorted(Comparator.comparing(ForkSource::isWorker)
+                        .thenComparing(node -> node.metadata().name()))
+                .toList();
+        if (views.isEmpty() || isWorker(views.getFirst())) {
+            throw new IllegalStateException("the cluster has no control node of Troupe");
+        }
+        List<NodeView> running = views.stream().limit(most).toList();
+        List<IpNetwork> subnets = subnets(running, IpNetwork.parse(serviceCidr));
+        return new ForkSource(
+                IntStream.range(0, running.size())
+                        .mapToObj(i -> node(running.get(i), subnets.get(i)))
+                        .toList(),
+                views.stream().skip(most).map(node -> node.metadata().name()).toList(),
+                network(subnets, serviceCidr));
+    }
+
+    private static boolean isWorker(NodeView node) {
+        return !node.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL);
+    }
+
+    /** The nodes' own. Simulated nodes and those of the first release report none; then all get new ones. */
+    private static List<IpNetwork> subnets(List<NodeView> nodes, IpNetwork services) {
+        List<IpNetwork> own = nodes.stream()
+                .flatMap(node -> IpNetwork.read(node.spec().podCIDR()).stream())
+                .toList();
+        IpNetwork usual = IpNetwork.parse(LocalNetwork.USUAL.podCidr());
+        ClusterCidr range =
+                new ClusterCidr(usual.overlaps(services) ? OTHER_PODS : usual, ClusterCidr.USUAL_NODE_PREFIX);
+        return own.size() == nodes.size()
+                ? own
+                : IntStream.rangeClosed(1, nodes.size()).mapToObj(range::subnet).toList();
+    }
+
+    private static LocalFork.Node node(NodeView node, IpNetwork subnet) {
+        ResourceListView room = node.status().allocatable();
+        Map<String, String> labels = node.metadata().labels();
+        String pods = Objects.toString(room.get("pods"), "");
+        return new LocalFork.Node(
+                node.metadata().name(),
+                isWorker(node),
+                new OriginalNode(
+                        subnet.toString(),
+                        Objects.toString(room.get("cpu"), ""),
+                        Objects.toString(room.get("memory"), ""),
+                        pods.matches("\\d{1,9}") ? Integer.parseInt(pods) : USUAL_PODS,
+                        labels.getOrDefault("kubernetes.io/arch", "")));
+    }
+
+    /** The API does not tell the range of pods. The smallest one with all nodes' subnets lies in it. */
+    private static LocalNetwork network(List<IpNetwork> subnets, String serviceCidr) {
+        IpNetwork range = subnets.getFirst();
+        while (!subnets.stream().allMatch(range::contains)) {
+            range = IpNetwork.around(range.base() + "/" + (range.prefixLength() - 1))
+                    .orElseThrow();
+        }
+        return new LocalNetwork(
+                range.toString(), subnets.getFirst().prefixLength(), serviceCidr, LocalNetwork.USUAL.vtep());
+    }
+}

@@ -1,0 +1,33 @@
+package dev.troupe.protocol.node;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Damage that a node is asked to do to itself. It ends by itself.
+ *
+ * @param millis how long it lasts; 0 for {@link Kind#KILL_CONTAINERS}
+ * @param targets the IPv4 addresses for {@link Kind#CUT_LINKS}, or the ids for {@link Kind#KILL_CONTAINERS}
+ */
+public record NodeFault(Kind kind, long millis, List<String> targets) {
+    /** On a node's port: POST takes a fault, and GET gives a {@link NodeChaosState}. */
+    public static final String PATH = "/troupe/chaos";
+
+    /** Between the response and the damage, which would keep the response from arriving. */
+    public static final Duration DELAY = Duration.ofMillis(500);
+
+    /** What is broken. */
+    public enum Kind {
+        KILL_CONTAINERS,
+        CRASH,
+        PAUSE,
+        PARTITION,
+        CUT_LINKS
+    }
+
+    public NodeFault {
+        Objects.requireNonNull(kind, "a fault needs a kind");
+        targets = List.copyOf(Objects.requireNonNull(targets, "a fault needs targets"));
+    }
+}

@@ -1,0 +1,58 @@
+package dev.troupe.node.chaos;
+
+import dev.troupe.api.IpAddress;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The nftables scripts that cut a machine's links. Rules drop only what is in a set, and each element has a timeout: the kernel ends
+ * the damage, also if no process is left to do it.
+ */
+final class LinkRules {
+    /** Also works if there is no table. */
+    static final String REMOVE = """
+            table inet troupe_chaos
+            delete table inet troupe_chaos
+            """;
+
+    /** Drops nothing yet. The chains see packets as they are on the wire: before and after all NAT. */
+    static final String PREPARE = REMOVE + """
+            table inet troupe_chaos {
+              set peers { type ipv4_addr; flags timeout; }
+              set unplugged { type ifname; flags timeout; }
+              chain arriving {
+                type filter hook prerouting priority -350; policy accept;
+                tcp dport 22 accept
+                ip saddr @peers drop
+                iifname @unplugged meta l4proto != ipv6-icmp drop
+              }
+              chain leaving {
+                type filter hook postrouting priority 350; policy accept;
+                tcp sport 22 accept
+                ip daddr @peers drop
+                oifname @unplugged meta l4proto != ipv6-icmp drop
+              }
+            }
+            """;
+
+    private LinkRules() {}
+
+    /** Drops all packets from and to these addresses. */
+    static String cut(List<IpAddress> peers, long millis) {
+        return add("peers", peers.stream().map(IpAddress::toString), millis);
+    }
+
+    /** Drops all packets on a device. */
+    static String unplug(String device, long millis) {
+        return add("unplugged", Stream.of('"' + device + '"'), millis);
+    }
+
+    /** A timeout of 0, as the kernel's rounding could make of a short one, means for ever. */
+    private static String add(String set, Stream<String> elements, long millis) {
+        String timeout = " timeout " + Math.max(1, millis / 1000) + "s" + millis % 1000 + "ms";
+        return elements.distinct()
+                .map(element -> element + timeout)
+                .collect(Collectors.joining(", ", "add element inet troupe_chaos " + set + " { ", " }\n"));
+    }
+}
