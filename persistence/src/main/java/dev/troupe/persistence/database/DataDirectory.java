@@ -16,8 +16,7 @@ public final class DataDirectory {
     static final String ROLE = "troupe";
 
     private static final int PASSWORD_BYTES = 24;
-    private static final String LOCAL_CLIENTS =
-            "local all all scram-sha-256\nhost all all 127.0.0.1/32 scram-sha-256\n";
+    static final String LOCAL_CLIENTS = "local all all scram-sha-256\nhost all all 127.0.0.1/32 scram-sha-256\n";
 
     private DataDirectory() {}
 
@@ -35,9 +34,11 @@ public final class DataDirectory {
     static void prepare(EmbeddedSettings settings, SystemUser user, Path home) throws IOException {
         DurableFiles.createDirectories(settings.directory());
         user.passThrough(settings.directory());
+        MajorUpgrade upgrade = new MajorUpgrade(settings, user);
+        upgrade.recover();
         if (!Files.exists(data(settings.directory()).resolve("PG_VERSION"))) {
             try {
-                initialise(settings.directory(), user, home);
+                initialise(settings.directory(), user, home, password(settings.directory()));
             } catch (IOException e) {
                 throw new IOException(
                         "cannot create the embedded database in " + data(settings.directory()) + " as user "
@@ -46,16 +47,10 @@ public final class DataDirectory {
                         e);
             }
         }
-        requireOwnVersion(data(settings.directory()));
-    }
-
-    private static void requireOwnVersion(Path data) throws IOException {
-        String version = Files.readString(data.resolve("PG_VERSION")).strip();
+        String version = Files.readString(data(settings.directory()).resolve("PG_VERSION"))
+                .strip();
         if (version.matches("\\d+") && !version.equals(PostgresBinaries.MAJOR_VERSION)) {
-            throw new IOException("the embedded database in " + data + " is of PostgreSQL " + version
-                    + ", and this Troupe contains PostgreSQL " + PostgresBinaries.MAJOR_VERSION
-                    + ". Nothing was changed. Run the Troupe that wrote it and make a backup with troupe backup;"
-                    + " then stop the database, move the folder away, and run troupe restore with this Troupe");
+            upgrade.run(version, home);
         }
     }
 
@@ -64,7 +59,7 @@ public final class DataDirectory {
     }
 
     /** The data get their name at the end, so an interrupted attempt leaves nothing that a server could use. */
-    private static void initialise(Path directory, SystemUser user, Path home) throws IOException {
+    static void initialise(Path directory, SystemUser user, Path home, String password) throws IOException {
         Path next = directory.resolve("data.new");
         FileTrees.delete(next);
         Files.createDirectory(next);
@@ -83,7 +78,7 @@ public final class DataDirectory {
                         "--exit-on-error=on",
                         "--log-min-error-statement=panic", // an error must not repeat the password
                         "postgres"),
-                "ALTER ROLE " + ROLE + " PASSWORD '" + password(directory).replace("'", "''") + "'\n");
+                "ALTER ROLE " + ROLE + " PASSWORD '" + password.replace("'", "''") + "'\n");
         DurableFiles.rename(next, data(directory));
     }
 

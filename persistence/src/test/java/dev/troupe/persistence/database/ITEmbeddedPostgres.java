@@ -164,7 +164,7 @@ class ITEmbeddedPostgres {
     }
 
     @Test
-    void dataOfAnotherMajorVersionAreLeftAlone() throws IOException, SQLException {
+    void dataOfAMajorVersionWithoutItsProgramsAreLeftAlone() throws IOException, SQLException {
         Path version = directory.resolve("data/PG_VERSION");
         Files.writeString(version, "17\n");
 
