@@ -16,6 +16,8 @@ import dev.troupe.cluster.membership.NodeTlsContext;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.node.server.KubeletReviews;
 import dev.troupe.node.server.KubeletServer;
+import dev.troupe.node.upgrade.Installer;
+import dev.troupe.node.upgrade.NodeUpgrades;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pem;
@@ -118,6 +120,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
                         unused(NodeAccess.class),
                         unused(ImageStore.class),
                         Optional.empty(),
+                        new NodeUpgrades(directory, directory, unused(Installer.class)),
                         unused(KubeletReviews.class),
                         cluster,
                         clock)

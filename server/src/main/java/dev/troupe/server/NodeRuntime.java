@@ -26,6 +26,8 @@ import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.server.KubeletReviews;
 import dev.troupe.node.server.KubeletServer;
+import dev.troupe.node.upgrade.NodeUpgrades;
+import dev.troupe.node.upgrade.SystemdInstaller;
 import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -238,8 +240,9 @@ final class NodeRuntime {
     /** Starts to serve a kubelet's API. */
     KubeletServer startEndpoint(NodeTrust link, KubeletReviews reviews, ChangeFeed feed, InstantSource clock)
             throws InterruptedException, TimeoutException {
+        NodeUpgrades upgrades = new NodeUpgrades(node.data(), node.readyFile(), new SystemdInstaller());
         return StartStep.await(KubeletServer.start(
-                        node.address(), link, access(feed), images, Optional.of(damage), reviews, feed, clock)
+                        node.address(), link, access(feed), images, Optional.of(damage), upgrades, reviews, feed, clock)
                 .toCompletableFuture());
     }
 

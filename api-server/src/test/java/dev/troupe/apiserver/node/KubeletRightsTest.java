@@ -204,6 +204,24 @@ final class KubeletRightsTest {
     }
 
     @Test
+    void onlyAnAdministratorsCertificateOpensUpgrades() throws Exception {
+        String path = "/troupe/upgrade";
+        assertThat(send(HttpRequest.newBuilder(there.uri(path)), ServerFixture.MASTER_TOKEN)
+                        .statusCode())
+                .isEqualTo(403);
+        HttpRequest direct = HttpRequest.newBuilder(there.uri(path)).build();
+        assertThat(worker.send(direct, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
+        assertThat(send(HttpRequest.newBuilder(server.uri(PROXY + path)), ServerFixture.MASTER_TOKEN)
+                        .body())
+                .as("the API forwards with a control node's certificate")
+                .contains("this path needs an administrator's certificate");
+        try (HttpClient administrator = server.client(server.pki.admin())) {
+            assertThat(administrator.send(direct, BodyHandlers.ofString()).body())
+                    .contains("upgrade it by hand");
+        }
+    }
+
+    @Test
     void theRightForMetricsOpensOnlyThemThroughTheApi() throws Exception {
         grant("get", "metrics");
         assertThat(get(server.uri(PROXY + "/metrics"))).isEqualTo(200);

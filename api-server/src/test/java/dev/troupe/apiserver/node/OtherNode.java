@@ -10,6 +10,8 @@ import dev.troupe.authorization.Authorizer;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.KubeletReviews;
 import dev.troupe.node.server.KubeletServer;
+import dev.troupe.node.upgrade.NodeUpgrades;
+import dev.troupe.node.upgrade.SystemdInstaller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.testkit.Builders;
@@ -49,8 +51,17 @@ public final class OtherNode implements AutoCloseable {
     }
 
     private OtherNode(NodeTrust link, ChangeFeed feed, KubeletReviews reviews) {
+        NodeUpgrades upgrades = new NodeUpgrades(images.inbox(), images.inbox(), new SystemdInstaller());
         endpoint = KubeletServer.start(
-                        "127.0.0.1", link, pods, images, Optional.empty(), reviews, feed, InstantSource.system())
+                        "127.0.0.1",
+                        link,
+                        pods,
+                        images,
+                        Optional.empty(),
+                        upgrades,
+                        reviews,
+                        feed,
+                        InstantSource.system())
                 .toCompletableFuture()
                 .join();
     }

@@ -22,14 +22,20 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe upgrade}. */
 @Command(
         name = "upgrade",
-        description = "Says what an upgrade would do, and finishes it.",
-        subcommands = {UpgradeCommand.Plan.class, UpgradeCommand.Finish.class, UpgradeCommand.Schema.class})
+        description = "Plans an upgrade, installs it on all nodes, takes it back, or finishes it.",
+        subcommands = {
+            UpgradeCommand.Plan.class,
+            UpgradeApplyCommand.class,
+            UpgradeApplyCommand.Rollback.class,
+            UpgradeCommand.Finish.class,
+            UpgradeCommand.Schema.class
+        })
 public final class UpgradeCommand implements Callable<Integer> {
     private static final int USAGE = 2;
 
     @Override
     public Integer call() {
-        System.err.println("troupe upgrade plan|finish");
+        System.err.println("troupe upgrade plan|apply|rollback|finish");
         return USAGE;
     }
 

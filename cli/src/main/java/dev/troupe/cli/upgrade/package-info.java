@@ -1,4 +1,4 @@
-/** {@code troupe upgrade}: what an upgrade would do. */
+/** Upgrades: what one would do, and the way from node to node. */
 @NullMarked
 package dev.troupe.cli.upgrade;
 

@@ -1,14 +1,8 @@
 package dev.troupe.kubectl;
 
+import dev.troupe.host.file.FileDigest;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -51,22 +45,10 @@ public record ProgramRelease(String program, String version, String npmPackage, 
 
     /** @throws IOException if the file is not this program */
     void check(Path file) throws IOException {
-        String found = sha256Of(file);
+        String found = FileDigest.sha256(file);
         if (!found.equals(sha256)) {
             throw new IOException("the downloaded file is not the expected " + program + ' ' + version
                     + ": its SHA-256 is " + found + ", not " + sha256);
-        }
-    }
-
-    private static String sha256Of(Path file) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-                in.transferTo(OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK supports SHA-256", e);
         }
     }
 }

@@ -42,6 +42,7 @@ final class EndpointHandler {
     private final KubeletPages pages;
     private final ImageUpload images;
     private final Optional<ChaosRequests> chaos;
+    private final UpgradeRoutes upgrades;
     private final ChangeFeed feed;
     private final InstantSource clock;
     private volatile @Nullable Consumer<String> moves;
@@ -52,6 +53,7 @@ final class EndpointHandler {
             KubeletPages pages,
             ImageUpload images,
             Optional<ChaosRequests> chaos,
+            UpgradeRoutes upgrades,
             ChangeFeed feed,
             InstantSource clock) {
         this.auth = auth;
@@ -59,6 +61,7 @@ final class EndpointHandler {
         this.pages = pages;
         this.images = images;
         this.chaos = chaos;
+        this.upgrades = upgrades;
         this.feed = feed;
         this.clock = clock;
     }
@@ -112,6 +115,10 @@ final class EndpointHandler {
         }
         if (ImageUpload.isAskedFor(method, path)) {
             images.handle(requestContext);
+            return;
+        }
+        if (UpgradeRoutes.covers(path)) {
+            upgrades.handle(path, auth.administrator(request), requestContext);
             return;
         }
         if ((method == HttpMethod.GET || method == HttpMethod.HEAD) && pages.serve(parts, requestContext)) {

@@ -60,6 +60,20 @@ final class KubeletAuth {
         });
     }
 
+    /**
+     * The caller, who must have an administrator's certificate. That of a control node does not suffice, because the API
+     * sends it for everybody who may use {@code nodes/proxy}.
+     *
+     * @throws ApiException 403 for all others
+     */
+    UserInfo administrator(HttpServerRequest request) {
+        UserInfo user = certified(request).orElse(Authenticator.ANONYMOUS);
+        if (!user.groups().contains(Pki.MASTERS)) {
+            throw forbidden(user, verb(request), List.of());
+        }
+        return user;
+    }
+
     private Optional<UserInfo> certified(HttpServerRequest request) {
         try {
             return Optional.of(certificates.authenticate(request))

@@ -15,6 +15,7 @@ import dev.troupe.kubeletapi.stream.PodAccess;
 import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.kubeletapi.stream.WebSockets;
 import dev.troupe.node.chaos.NodeDamage;
+import dev.troupe.node.upgrade.NodeUpgrades;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a kubelet's API for this node: its pods' logs and streams, {@link KubeletPages}, and the upload of images.
+ * Serves a kubelet's API for this node: its pods' logs and streams, {@link KubeletPages}, the upload of images, and upgrades.
  * {@link KubeletAuth} decides who may use it.
  */
 public final class KubeletServer {
@@ -73,6 +74,7 @@ public final class KubeletServer {
             NodeAccess local,
             ImageStore images,
             Optional<NodeDamage> damage,
+            NodeUpgrades upgrades,
             KubeletReviews reviews,
             ChangeFeed feed,
             InstantSource clock) {
@@ -87,6 +89,7 @@ public final class KubeletServer {
                 new KubeletPages(link, local, feed, clock),
                 new ImageUpload(vertx, images),
                 damage.map(node -> new ChaosRequests(vertx, node)),
+                new UpgradeRoutes(vertx, upgrades),
                 feed,
                 clock);
         HttpServer server = vertx.createHttpServer(options)

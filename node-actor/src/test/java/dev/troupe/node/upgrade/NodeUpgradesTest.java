@@ -1,0 +1,95 @@
+package dev.troupe.node.upgrade;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.host.file.FileDigest;
+import dev.troupe.protocol.node.PackageFormat;
+import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeStatus.Phase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeUpgradesTest {
+    private final IdleInstaller installer = new IdleInstaller();
+
+    @TempDir
+    private Path data;
+
+    private NodeUpgrades upgrades;
+    private Path received;
+    private UpgradeOrder order;
+
+    @BeforeEach
+    void receive() throws IOException {
+        upgrades = new NodeUpgrades(data, data.resolve("ready"), installer);
+        received = Files.writeString(upgrades.inbox(7), "package");
+        order = new UpgradeOrder(FileDigest.sha256(received), false, false, 60);
+    }
+
+    @Test
+    void aDamagedPackageStartsNothing() throws IOException {
+        Files.writeString(received, "pack");
+        assertThatThrownBy(() -> upgrades.install(order, received)).hasMessageContaining("not " + order.sha256());
+        assertThat(installer.running).isFalse();
+        assertThat(upgrades.status().job()).isNull();
+    }
+
+    @Test
+    void oneJobRunsAtATimeAndAStoppedOneIsReported() throws IOException {
+        upgrades.install(order, received);
+        assertThat(requireNonNull(upgrades.status().job()).order()).isEqualTo(order);
+        assertThatThrownBy(() -> upgrades.inbox(7)).hasMessageContaining("in progress");
+        assertThatThrownBy(() -> upgrades.proceed("another")).hasMessageContaining("is not another");
+
+        installer.stop();
+        assertThat(requireNonNull(upgrades.status().job()).phase()).isEqualTo(Phase.STUCK);
+    }
+
+    @Test
+    void anInstallationByHandEndsTheWayBack() throws IOException {
+        Files.writeString(data.resolve("upgrade/installed"), order.sha256() + " 1\n");
+        Files.createDirectory(data.resolve("upgrade/previous"));
+        assertThat(upgrades.status().canGoBack()).isTrue();
+
+        installer.fingerprint = "2";
+        assertThat(upgrades.status().installed()).isEmpty();
+        assertThatThrownBy(() -> upgrades.rollBack(order)).hasMessageContaining("has not kept a program");
+    }
+
+    private static final class IdleInstaller implements Installer {
+        boolean running;
+        String fingerprint = "1";
+
+        @Override
+        public Optional<PackageFormat> format() {
+            return Optional.of(PackageFormat.DEB);
+        }
+
+        @Override
+        public String fingerprint() {
+            return fingerprint;
+        }
+
+        @Override
+        public void start(Path script) {
+            running = true;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+
+        @Override
+        public void stop() {
+            running = false;
+        }
+    }
+}
