@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
             ServicesBenchmark.class,
             DnsBenchmark.class,
             CompactionBenchmark.class,
+            SoakBenchmark.class,
             ChaosBenchmark.class,
             OverlayBenchmark.class,
             StartBenchmark.class,

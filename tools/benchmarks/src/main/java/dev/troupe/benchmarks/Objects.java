@@ -31,6 +31,11 @@ final class Objects {
                 "imagePullPolicy":"IfNotPresent","command":["sleep","3600"]}]}}""".formatted(name, image);
     }
 
+    /** The same with the volume of its ServiceAccount's token. */
+    static String podWithToken(String name, String image) {
+        return pod(name, image).replace("\"automountServiceAccountToken\":false,", "");
+    }
+
     /** The same on a given node. */
     static String podOn(String node, String name, String image) {
         return pod(name, image).replaceFirst("\"spec\":\\{", "\"spec\":{\"nodeName\":\"" + node + "\",");

@@ -11,6 +11,8 @@ import dev.troupe.host.process.ProcessExit;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.SmallImages;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
 import dev.troupe.protocol.history.JournalMembers;
 import java.io.IOException;
 import java.net.URI;
@@ -19,8 +21,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -215,6 +220,16 @@ public final class BenchCluster implements AutoCloseable {
     /** Where the node keeps its database, images and containers. */
     public Path data() {
         return directory.data(cluster.nodes().getFirst().name());
+    }
+
+    /** Gives the API a new certificate, with one more name. The node reads it while it runs. */
+    public void renewCertificate(String name) throws IOException {
+        Set<String> names = new HashSet<>(
+                NodeIdentity.alternativeNames(Pki.open(directory.pki(), List.of(), List.of(), Instant.now())
+                        .server()
+                        .certificate()));
+        names.add(name);
+        Pki.open(directory.pki(), List.of(), names, Instant.now());
     }
 
     /** Imports the image of the pods into the node's runtime. */
