@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The encrypted backups of one cluster in a place. Other clusters have other folders there. */
 public final class Archive implements AutoCloseable {
     private static final String AUTHORITIES = "ca";
+    private static final List<String> KINDS = List.of(BackupFile.FULL, BackupFile.CHANGES, BackupFile.CLUSTER);
 
     private final BackupPlace place;
     private final Store store;
@@ -197,6 +198,28 @@ public final class Archive implements AutoCloseable {
         byte[] buffer = new byte[1 << 16];
         for (int length = source.read(buffer); length >= 0; length = source.read(buffer)) {
             target.write(buffer, 0, length);
+        }
+    }
+
+    /** Deletes what killed nodes began to write before a time. */
+    void deleteDrafts(Instant before) throws IOException {
+        for (String kind : KINDS) {
+            for (String name : store.list(folder + kind, "")) {
+                if (name.endsWith(".age.partial") && name.compareTo(BackupFile.before(before)) < 0) {
+                    store.delete(folder + kind + '/' + name);
+                }
+            }
+        }
+    }
+
+    /** Moves the files from a time on to the place's folder {@code ahead}. They stay, because this clock may be the wrong one. */
+    void setAside(Instant from) throws IOException {
+        for (String kind : KINDS) {
+            for (String name : store.list(folder + kind, BackupFile.before(from))) {
+                if (name.endsWith(".age")) {
+                    store.move(folder + kind + '/' + name, "ahead/" + folder + kind + '/' + name);
+                }
+            }
         }
     }
 

@@ -13,10 +13,12 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps an archive current: with full backups when they are due, and with the changes between them. One thread may do each. */
 final class ArchiveWriter {
@@ -26,20 +28,32 @@ final class ArchiveWriter {
     /** How often the shipped files are listed; a day can have twenty thousand. */
     private static final Duration CHECK_EVERY = Duration.ofMinutes(5);
 
+    /** Names that are further ahead of the clock come from a wrong one. */
+    private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
+
+    private static final Duration EXPIRE_EVERY = Duration.ofHours(1);
+
     private final Archive archive;
     private final BackupSource journal;
     private final Spool spool;
     private final BackupSettings settings;
     private final InstantSource clock;
     private final AtomicReference<Instant> latest = new AtomicReference<>(Instant.EPOCH);
+
+    /** Taken before {@link #fullBackup}. */
+    private final Lock shipment = new ReentrantLock();
+
     private final Lock fullBackup = new ReentrantLock();
 
     /** The archive has the journal up to this revision; 0 while that is not known. */
     private volatile long shipped;
 
-    private volatile boolean expiryDue = true;
+    private volatile Instant expired = Instant.EPOCH;
     private volatile boolean superseded;
-    private Instant nextCheck = Instant.MIN;
+    private Instant checked = Instant.EPOCH;
+
+    /** A move that fails is repeated without a further full backup. */
+    private @Nullable BackupFile beforeMove;
 
     /** The files of the CA that the archive is known to have. */
     private byte[] authority = new byte[0];
@@ -62,6 +76,9 @@ final class ArchiveWriter {
         BackupFile newest;
         try {
             newest = newestOrNew(head);
+            if (isAhead()) {
+                newest = returnToTheClock();
+            }
         } catch (IOException e) {
             // A full place may only need room.
             try (Closeable freeing = this::expire) {
@@ -100,22 +117,54 @@ final class ArchiveWriter {
     }
 
     private void expire() throws IOException {
-        if (expiryDue && !superseded) {
-            archive.expire(clock.instant().minus(settings.retention()));
-            expiryDue = false;
+        Instant now = clock.instant();
+        if (!superseded && !isWithin(EXPIRE_EVERY, expired)) {
+            archive.deleteDrafts(now.minus(EXPIRE_EVERY));
+            archive.expire(now.minus(settings.retention()));
+            expired = now;
+        }
+    }
+
+    /** Also holds while the clock is set back a little, but not if it is set back far. */
+    private boolean isWithin(Duration span, Instant time) {
+        return Duration.between(time, clock.instant()).abs().compareTo(span) < 0;
+    }
+
+    private boolean isAhead() {
+        return Objects.requireNonNull(latest.get()).isAfter(clock.instant().plus(FAR_AHEAD));
+    }
+
+    /** Makes a full backup with the clock's time, and only then moves the files away that would sort after it. */
+    private BackupFile returnToTheClock() throws IOException {
+        shipment.lock();
+        fullBackup.lock();
+        Instant ahead = Objects.requireNonNull(latest.getAndSet(Instant.EPOCH));
+        try {
+            BackupFile full = beforeMove == null ? backUp() : beforeMove;
+            beforeMove = full;
+            archive.setAside(full.time().plusMillis(1));
+            beforeMove = null;
+            shipped = full.head();
+            return full;
+        } catch (IOException | RuntimeException e) {
+            notBefore(ahead);
+            throw e;
+        } finally {
+            fullBackup.unlock();
+            shipment.unlock();
         }
     }
 
     /** Somebody has deleted files, or they went to another disk while a share was not mounted. */
     private boolean hasLostChanges(BackupFile full) throws IOException {
         long expected = shipped;
-        if (expected <= full.head() || clock.instant().isBefore(nextCheck)) {
+        if (expected <= full.head() || isWithin(CHECK_EVERY, checked)) {
             return false;
         }
         boolean lost =
                 Chain.from(full, archive.changes(full.time()), null).end().head() < expected;
         if (!lost) {
-            nextCheck = clock.instant().plus(CHECK_EVERY);
+            checked = clock.instant();
         }
         return lost;
     }
@@ -150,7 +199,7 @@ final class ArchiveWriter {
                     begin,
                     ClusterFiles.read(settings.node()),
                     out -> Optional.of(new BackupFile(begin, 0, journal.writeAll(out, begin))));
-            expiryDue = true;
+            expired = Instant.EPOCH;
             return full;
         } finally {
             fullBackup.unlock();
@@ -163,9 +212,21 @@ final class ArchiveWriter {
      * @param head the journal's newest revision, as far as this node knows
      */
     void ship(long head) throws IOException {
-        if (shipped == 0 || superseded) {
-            shipped = resume(head);
+        shipment.lock();
+        try {
+            if (shipped == 0 || superseded) {
+                shipped = resume(head);
+            }
+            if (isAhead()) {
+                returnToTheClock();
+            }
+            shipChanges(head);
+        } finally {
+            shipment.unlock();
         }
+    }
+
+    private void shipChanges(long head) throws IOException {
         addAuthority();
         long after = shipped;
         if (after > 0 && after >= head) {

@@ -88,7 +88,8 @@ final class BackupTask {
 
     void run() {
         Instant begin = context.clock().instant();
-        if (begin.isBefore(retryAt)) {
+        // A clock that is set back must not prolong the rest.
+        if (begin.isBefore(retryAt) && !begin.plus(LONGEST_REST).isBefore(retryAt)) {
             return;
         }
         try {

@@ -40,7 +40,8 @@ final class FirstNode implements AutoCloseable {
     private final EmbeddedPostgres postgres;
     private final NodeServer node;
 
-    FirstNode() throws Exception {
+    /** @param settings for {@code --set}; {@code DIR} stands for the folder of this test */
+    FirstNode(String... settings) throws Exception {
         directory = Files.createTempDirectory(
                 "troupe-join", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
         postgres = EmbeddedPostgres.start(new EmbeddedSettings(
@@ -53,6 +54,7 @@ final class FirstNode implements AutoCloseable {
                 List.of(
                         "init",
                         "--upload-certs",
+                        "--set=" + String.join("\n", settings).replace("DIR", directory.toString()),
                         "--pod-network-cidr=10.17.0.0/16",
                         "--apiserver-advertise-address=" + ADDRESS,
                         "--apiserver-bind-port=" + port,
@@ -117,6 +119,10 @@ final class FirstNode implements AutoCloseable {
                         ConfigFactory.parseFile(etc(name).resolve("node.conf").toFile()))
                 .withFallback(ConfigFactory.load())
                 .resolve();
+    }
+
+    void stopNode() throws Exception {
+        node.stop();
     }
 
     @Override

@@ -74,7 +74,13 @@ class ITRevocation {
     void theNodeGetsANewAdministratorsCertificate() throws Exception {
         Path own = node.etc("k01").resolve("admin.conf");
         Path copy = Files.copy(own, node.directory.resolve("copy"));
-        run("user", "revoke", "kubernetes-admin");
+        String runbook = Files.readString(Path.of("../docs/disasters.md"));
+        String line = runbook.substring(runbook.indexOf("## The administrator's kubeconfig"))
+                .lines()
+                .filter(text -> text.startsWith("troupe "))
+                .findFirst()
+                .orElseThrow();
+        run(line.substring("troupe ".length()).split(" ", -1));
         assertRefused(copy);
         await().atMost(TIMEOUT)
                 .ignoreExceptions()

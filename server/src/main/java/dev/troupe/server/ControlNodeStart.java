@@ -119,13 +119,17 @@ final class ControlNodeStart {
     }
 
     private NodeServer runStages() throws Exception {
-        Future<ControlCertificates.Shown> shown = CompletableFuture.supplyAsync(certificates::open);
+        CompletableFuture<ControlCertificates.Shown> shown = CompletableFuture.supplyAsync(certificates::open);
+        Future<Long> atEndpoint = shown.thenApplyAsync(
+                own -> SuccessorCheck.revisionAt(joining.settings().endpoint(), own.pki(), clock),
+                Thread::startVirtualThread);
         Future<NodeRuntime> runtime = CompletableFuture.supplyAsync(() -> NodeRuntime.start(node, config));
         if (!Files.exists(node.pki().resolve("ca.key"))) {
             StartStep.await(shown); // Secrets are encrypted with the CA's key
         }
         ActorSystem<Void> system = startActorSystem();
         ObjectLayer layer = ObjectLayer.start(system, config, node, users, clock);
+        SuccessorCheck.requireNone(layer.feed().head(), StartStep.await(atEndpoint));
         Member member = joinCluster(system, layer, StartStep.await(shown));
         LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
         ApiServer api = serveApi(system, layer, ports(layer, member, local));

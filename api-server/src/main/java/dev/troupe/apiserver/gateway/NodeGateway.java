@@ -13,6 +13,7 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.node.GatewayPaths;
@@ -80,6 +81,10 @@ public final class NodeGateway {
         String asked = info.verb()
                 + ' '
                 + info.path().substring(GatewayPaths.of(node, "").length());
+        Long seen = requestContext.query().number("atLeast");
+        if (seen != null && feed.head() < Era.start(seen)) {
+            throw ApiException.unavailable("the worker knows a cluster that was restored from this control node's", 1);
+        }
         switch (asked) {
             case "get " + GatewayPaths.FEED -> openFeed(node, requestContext);
             case "get " + GatewayPaths.HEAD -> requestContext.send(head(node));

@@ -9,6 +9,7 @@ import dev.troupe.apiserver.FakeLeases;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WorkerFixture;
 import dev.troupe.apiserver.WorkerFixture.Feed;
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
@@ -203,6 +204,15 @@ final class NodeGatewayTest {
         assertThat(server.post("/troupe/nodes/w1/certificate", body).statusCode())
                 .as("an administrator has shown another certificate")
                 .isEqualTo(400);
+    }
+
+    @Test
+    void refusesAWorkerOfARestoredCluster() throws Exception {
+        String later = "?atLeast=" + Era.SIZE;
+        assertThat(worker.send("POST", "/troupe/nodes/w1/lease" + later, "application/json", "")
+                        .statusCode())
+                .isEqualTo(503);
+        assertThat(worker.get("/troupe/nodes/w1/feed" + later).body()).contains("was restored from");
     }
 
     @Test

@@ -55,6 +55,12 @@ final class FolderStore implements Store {
     }
 
     @Override
+    public void move(String name, String target) throws IOException {
+        DurableFiles.createDirectories(Objects.requireNonNull(resolve(target).getParent()));
+        DurableFiles.rename(resolve(name), resolve(target));
+    }
+
+    @Override
     public void delete(String name) throws IOException {
         Files.deleteIfExists(resolve(name));
     }

@@ -160,6 +160,17 @@ final class S3Store implements Store {
     }
 
     @Override
+    public void move(String name, String target) throws IOException {
+        call(
+                "copy " + name + " in",
+                () -> client.copyObject(request -> request.sourceBucket(address.bucket())
+                        .sourceKey(address.prefix() + name)
+                        .destinationBucket(address.bucket())
+                        .destinationKey(address.prefix() + target)));
+        delete(name);
+    }
+
+    @Override
     public void delete(String name) throws IOException {
         call(
                 "delete " + name + " in",

@@ -20,6 +20,9 @@ public interface Store extends AutoCloseable {
 
     InputStream open(String name) throws IOException;
 
+    /** Gives a file another name. */
+    void move(String name, String target) throws IOException;
+
     /** Does nothing if there is no such file. */
     void delete(String name) throws IOException;
 

@@ -175,12 +175,12 @@ class ITOutages {
 
     @Test
     @Order(4)
-    void aPodOfAStatefulSetMovesOnProof() {
+    void aPodOfAStatefulSetMovesOnProof() throws Exception {
         String node = nodeOf(pods("db").getFirst());
         cluster.node(node).kill();
         awaitTrue("it leaves its Services", () -> !isReady(pods("db").getFirst()));
         assertThat(nodeOf(pods("db").getFirst())).isEqualTo(node);
-        kubectl.run("taint", "node", node, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
+        Runbook.follow(cluster, "A worker is lost", "NAME", node);
         awaitTrue(
                 "it runs on the other",
                 () -> pods("db").stream()

@@ -2,6 +2,7 @@ package dev.troupe.node.remote;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.protocol.feed.Era;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,9 @@ public final class ControlNodeAddresses {
 
     private final List<String> configured;
     private final Path memory;
+    private final Path eraFile;
     private volatile List<String> learned;
+    private volatile long eraStart;
 
     /**
      * @param configured {@code host:port} each
@@ -31,9 +34,13 @@ public final class ControlNodeAddresses {
     public ControlNodeAddresses(List<String> configured, Path memory) {
         this.configured = List.copyOf(configured);
         this.memory = memory;
+        this.eraFile = memory.resolveSibling("era");
         try {
             Files.createDirectories(memory.toAbsolutePath().getParent());
             this.learned = Files.exists(memory) ? List.copyOf(Files.readAllLines(memory)) : List.of();
+            this.eraStart = Files.exists(eraFile)
+                    ? Long.parseLong(Files.readString(eraFile).strip())
+                    : 0;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + memory, e);
         }
@@ -53,6 +60,23 @@ public final class ControlNodeAddresses {
     public synchronized void add(String address) {
         LOG.info("a control node has moved to {}", address);
         learn(Stream.concat(Stream.of(address), learned.stream()).distinct().toList());
+    }
+
+    /** The first revision of the newest era that this worker has seen. A control node before it is a former one. */
+    long eraStart() {
+        return eraStart;
+    }
+
+    /** Stores the era of a revision that a control node has sent. */
+    void saw(long revision) {
+        if (Era.start(revision) > eraStart) {
+            eraStart = Era.start(revision);
+            try {
+                DurableFiles.write(eraFile, DurableFiles.Access.READABLE, eraStart + "\n");
+            } catch (IOException e) {
+                LOG.warn("cannot store the cluster's era in {}: {}", eraFile, Failures.text(e));
+            }
+        }
     }
 
     /** Stores the addresses that a control node has reported. */

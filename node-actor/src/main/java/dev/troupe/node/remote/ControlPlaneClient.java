@@ -178,8 +178,8 @@ public final class ControlPlaneClient implements AutoCloseable {
 
     /** Returns when the certificate was renewed. The connection then serves requests until another one replaces it. */
     private void listen(RestClient server) throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = server.get(
-                        GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast=" + feed.head())
+        HttpResponse<InputStream> response = server.get(GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast="
+                        + Math.max(feed.head(), servers.eraStart()))
                 .timeout(FIRST_WORD)
                 .streamInterruptibly();
         try (BufferedReader lines =
@@ -198,6 +198,7 @@ public final class ControlPlaneClient implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 heardNanos = System.nanoTime();
                 feed.take(line);
+                servers.saw(feed.head());
                 if (!server.uses(tls.get())) {
                     return;
                 }

@@ -169,7 +169,7 @@ public final class WorkerLease implements AutoCloseable {
     private CompletableFuture<RestResponse> ask(String address, String method) {
         Duration limit = timeout.multipliedBy(slowness);
         RestClient server = connection(address, limit);
-        return server.request(method, path)
+        return server.request(method, path + "?atLeast=" + servers.eraStart())
                 .timeout(limit)
                 .sendAsync()
                 .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)

@@ -3,6 +3,7 @@ package dev.troupe.node.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.protocol.feed.Era;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,16 @@ class ControlNodeAddressesTest {
         assertThat(servers.all()).containsExactly("c:6443", "b:6443", "a:6443");
         assertThat(new ControlNodeAddresses(List.of("a:6443"), memory).all())
                 .containsExactly("c:6443", "b:6443", "a:6443");
+    }
+
+    @Test
+    void remembersTheNewestEra() {
+        Path memory = directory.resolve("control-nodes");
+        ControlNodeAddresses servers = new ControlNodeAddresses(List.of("a:6443"), memory);
+        servers.saw(Era.SIZE + 7);
+        servers.saw(9);
+        assertThat(new ControlNodeAddresses(List.of("a:6443"), memory).eraStart())
+                .isEqualTo(Era.SIZE);
     }
 
     @Test

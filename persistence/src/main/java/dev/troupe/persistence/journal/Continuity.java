@@ -1,5 +1,6 @@
 package dev.troupe.persistence.journal;
 
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.object.StoredObject;
 import java.sql.Connection;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Continuity {
     /** The size of an era; no cluster writes so many rows. */
-    public static final long ERA = 1_000_000_000_000L;
+    public static final long ERA = Era.SIZE;
 
     private static final Logger LOG = LoggerFactory.getLogger(Continuity.class);
 

@@ -13,6 +13,8 @@ package dev.troupe.protocol.node;
  *   <li>{@code POST certificate}: renews the certificate with which the node authenticated. {@code certificateRequest}
  *       is a PKCS#10 request in PEM; the answer's {@code certificate} is PEM.
  * </ul>
+ *
+ * <p>A request whose {@code atLeast} lies in a later era than the journal of this control node gets 503.
  */
 public final class GatewayPaths {
     /** The prefix of all paths. */

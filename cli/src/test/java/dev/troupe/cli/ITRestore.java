@@ -1,0 +1,82 @@
+package dev.troupe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.server.NodeServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The commands that restore a machine's node, with a database of the administrator's. */
+class ITRestore {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private static Terminal.Outcome run(FirstNode node, String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.add("--config-dir=" + node.etc("k01"));
+        return Terminal.run(arguments);
+    }
+
+    @Test
+    void restoresOnlyAStoppedClusterWhoseJournalIsSaved() throws Exception {
+        try (FirstNode node = new FirstNode("troupe.backup.place=\"DIR\"")) {
+            String place = node.directory.toString();
+            String data = "--data-dir=" + node.directory.resolve("k01/data");
+            await().atMost(TIMEOUT).until(() -> run(node, "backup", "list").exitCode() == 0);
+            assertThat(run(node, "restore", "--this-node", "--at=1", data).errors())
+                    .contains("control nodes still run");
+            assertThat(run(node, "restore", place, "--this-node", "--force", "--no-copy")
+                            .errors())
+                    .contains("control nodes still run");
+
+            node.stopNode();
+            replacesTheNode(node);
+            String missing = "--data-dir=" + node.directory.resolve("missing");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(run(node, "restore", place, "--this-node", "--force", missing)
+                                    .errors())
+                            .contains("cannot save the journal as it is", "Nothing was changed"));
+            Terminal.Outcome restored = run(node, "restore", place, "--this-node", "--force", data);
+            assertThat(restored.output())
+                    .as(restored.errors())
+                    .contains("the cluster continues from revision", "the journal before this is in");
+        }
+    }
+
+    private static void replacesTheNode(FirstNode node) throws Exception {
+        String place = node.directory.toString();
+        Path key = Files.writeString(
+                node.directory.resolve("key"), run(node, "backup", "key").output());
+        Terminal.Outcome made = Terminal.run(node.machine(
+                "new",
+                List.of(
+                        "init",
+                        "--apiserver-bind-port=" + node.port,
+                        "--from-backup=" + place,
+                        "--backup-key=" + key,
+                        "--apiserver-advertise-address=" + FirstNode.ADDRESS)));
+        assertThat(made.exitCode()).as(made.errors()).isZero();
+        assertThat(node.pki("new").resolve("ca.key"))
+                .hasSameBinaryContentAs(node.pki("k01").resolve("ca.key"));
+        assertThat(node.directory.resolve("new/data/restoring")).doesNotExist();
+
+        NodeServer successor = NodeServer.start(node.configuration("new"));
+        try {
+            assertThatThrownBy(() -> NodeServer.start(node.configuration("k01")))
+                    .hasMessageContaining("former control node");
+            List<String> join = new ArrayList<>(node.initialized.commandThatBeginsWith("join"));
+            join.add("--apiserver-advertise-address=" + FirstNode.ADDRESS.replace(".1", ".2"));
+            Terminal.Outcome joined = Terminal.run(node.machine("w1", join));
+            assertThat(joined.output()).as(joined.errors()).contains("is set up as the node w1");
+        } finally {
+            successor.stop();
+            EmbeddedPostgres.stopRunning(node.directory.resolve("new/data/database"));
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package dev.troupe.protocol.feed;
+
+/** Each restoration of a journal begins a new range of revisions. */
+public final class Era {
+    /** No cluster writes so many rows. */
+    public static final long SIZE = 1_000_000_000_000L;
+
+    private Era() {}
+
+    /** The first revision of the era of a revision. */
+    public static long start(long revision) {
+        return revision / SIZE * SIZE;
+    }
+}
