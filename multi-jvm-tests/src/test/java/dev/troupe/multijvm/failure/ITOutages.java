@@ -186,4 +186,16 @@ class ITOutages {
                 () -> pods("db").stream()
                         .anyMatch(pod -> isReady(pod) && !nodeOf(pod).equals(node)));
     }
+
+    @Test
+    @Order(5)
+    void aDeletedObjectComesBackFromHistory() throws Exception {
+        kubectl.run("create", "configmap", "prices", "--from-literal=tea=3");
+        kubectl.run("label", "configmap", "prices", "app=shop");
+        String revision = kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.metadata.resourceVersion}");
+        kubectl.run("delete", "configmap", "prices");
+        Runbook.follow(cluster, "Objects were deleted by mistake", "10m", revision);
+        assertThat(kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.data.tea}"))
+                .isEqualTo("3");
+    }
 }
