@@ -12,6 +12,7 @@ import dev.troupe.apiserver.aggregation.Aggregator;
 import dev.troupe.apiserver.aggregation.ApiServiceChecks;
 import dev.troupe.apiserver.aggregation.RemoteGroups;
 import dev.troupe.apiserver.audit.Auditor;
+import dev.troupe.apiserver.blame.BlameRoute;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
@@ -19,9 +20,12 @@ import dev.troupe.apiserver.gateway.NodeGateway;
 import dev.troupe.apiserver.health.ComponentStatusVerb;
 import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.history.HistoryHandler;
+import dev.troupe.apiserver.history.HistoryParts;
+import dev.troupe.apiserver.history.HistoryRoute;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.node.NodeClients;
+import dev.troupe.apiserver.policy.PolicyTrialRoute;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.proxy.ProxyVerb;
 import dev.troupe.apiserver.render.Renderers;
@@ -30,6 +34,7 @@ import dev.troupe.apiserver.resourcemetrics.MetricsVerb;
 import dev.troupe.apiserver.review.Review;
 import dev.troupe.apiserver.review.ReviewVerb;
 import dev.troupe.apiserver.review.Reviews;
+import dev.troupe.apiserver.simulation.PlanRoute;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.apiserver.verb.BindingVerb;
 import dev.troupe.apiserver.verb.ConnectVerb;
@@ -50,6 +55,7 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
+import dev.troupe.apiserver.why.WhyRoute;
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authentication.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
@@ -63,7 +69,9 @@ import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -82,6 +90,7 @@ final class Wiring {
     private final RevokedCertificates revoked;
     private final ResourceMetrics metrics;
     private final Aggregator aggregator;
+    private final HistoryHandler history;
     private final RemoteGroups remoteGroups = new RemoteGroups();
 
     Wiring(
@@ -126,6 +135,7 @@ final class Wiring {
         this.gateway = new NodeGateway(
                 ports.feed(), ports.leases(), ports.admission(), settings.port(), settings.watchQueueEvents(), workers);
         this.aggregator = new Aggregator(vertx, ports.feed(), resources, ports.cipher(), settings.nativeTls());
+        this.history = history(workers);
         addObjects();
         addSubresources();
         NodeClients clients = new NodeClients(vertx, ports.link(), ports.clock());
@@ -150,6 +160,17 @@ final class Wiring {
                 List.of(ComponentStatusVerb.kind(), MetricsVerb.ofNodes(), MetricsVerb.ofPods()),
                 ports.hooks().conversions(),
                 ports.feed());
+    }
+
+    private HistoryHandler history(Executor workers) {
+        HistoryParts parts =
+                new HistoryParts(ports.history(), authorizer, ports.feed(), ports.kinds(), ports.clock(), workers);
+        Map<String, HistoryRoute> routes = new HashMap<>();
+        routes.put("get blame", new BlameRoute(parts));
+        routes.put("get why", new WhyRoute(parts));
+        routes.put("post policy-trial", new PolicyTrialRoute(parts));
+        routes.put("post plan", new PlanRoute(parts));
+        return new HistoryHandler(parts, routes);
     }
 
     private void addObjects() {
@@ -225,13 +246,7 @@ final class Wiring {
                 paths,
                 aggregator,
                 remoteGroups,
-                new HistoryHandler(
-                        ports.history(),
-                        authorizer,
-                        ports.feed(),
-                        ports.kinds(),
-                        ports.clock(),
-                        dependencies.workers()),
+                history,
                 new JoinEndpoint(ports.admission(), dependencies.workers()),
                 gateway,
                 dependencies.workers(),

@@ -5,7 +5,9 @@ import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
 import dev.troupe.cli.aotcache.TrainRunCommand;
 import dev.troupe.cli.client.ClientArchive;
+import dev.troupe.cli.command.AtCommand;
 import dev.troupe.cli.command.BackupCommand;
+import dev.troupe.cli.command.BlameCommand;
 import dev.troupe.cli.command.CaCommand;
 import dev.troupe.cli.command.ChangeAddressCommand;
 import dev.troupe.cli.command.ChaosCommand;
@@ -25,6 +27,8 @@ import dev.troupe.cli.command.LogLevelCommand;
 import dev.troupe.cli.command.NodeCommand;
 import dev.troupe.cli.command.NodeRunCommand;
 import dev.troupe.cli.command.NodeShutdownCommand;
+import dev.troupe.cli.command.PlanCommand;
+import dev.troupe.cli.command.PolicyCommand;
 import dev.troupe.cli.command.RebalanceCommand;
 import dev.troupe.cli.command.RecoverCommand;
 import dev.troupe.cli.command.ReplayCommand;
@@ -35,10 +39,12 @@ import dev.troupe.cli.command.StandInCommand;
 import dev.troupe.cli.command.StatusCommand;
 import dev.troupe.cli.command.SupportBundleCommand;
 import dev.troupe.cli.command.TokenCommand;
+import dev.troupe.cli.command.UndoCommand;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.command.UpgradeCommand;
 import dev.troupe.cli.command.UserCommand;
 import dev.troupe.cli.command.VolumeCommand;
+import dev.troupe.cli.command.WhyCommand;
 import dev.troupe.host.terminal.TerminalStream;
 import dev.troupe.host.terminal.TerminalText;
 import dev.troupe.server.TroupeVersion;
@@ -79,6 +85,12 @@ public sealed class Main implements Runnable {
                 ReplayCommand.class,
                 DiffCommand.class,
                 HistoryCommand.class,
+                AtCommand.class,
+                UndoCommand.class,
+                BlameCommand.class,
+                WhyCommand.class,
+                PlanCommand.class,
+                PolicyCommand.class,
                 BackupCommand.class,
                 RestoreCommand.class,
                 RestoreRunCommand.class,

@@ -1,14 +1,13 @@
 package dev.troupe.apiserver.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.troupe.apiserver.history.JsonLines.line;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.authorization.Authorizer;
 import dev.troupe.authorization.HistoryPaths;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
@@ -24,11 +23,9 @@ import dev.troupe.protocol.history.VerificationResult;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -36,39 +33,21 @@ import java.util.function.Predicate;
  * it. If a response cannot be completed, the connection is closed without a regular end of the stream.
  */
 public final class HistoryHandler {
-    private static final String LINES = "application/x-ndjson";
     private static final String GZIP = "application/gzip";
-    private static final byte[] NEW_LINE = {'\n'};
 
+    private final HistoryParts parts;
     private final ClusterHistory history;
-    private final Authorizer authorizer;
     private final ChangeFeed feed;
     private final Kinds kinds;
-    private final InstantSource clock;
-    private final Executor workers;
+    private final Map<String, HistoryRoute> routes;
 
-    /**
-     * @param workers run operations that wait for the database and for clients
-     */
-    public HistoryHandler(
-            ClusterHistory history,
-            Authorizer authorizer,
-            ChangeFeed feed,
-            Kinds kinds,
-            InstantSource clock,
-            Executor workers) {
-        this.history = history;
-        this.authorizer = authorizer;
-        this.feed = feed;
-        this.kinds = kinds;
-        this.clock = clock;
-        this.workers = workers;
-    }
-
-    /** Writes a response. */
-    @FunctionalInterface
-    private interface Writer {
-        void write(OutputStream out) throws IOException;
+    /** @param routes further routes, by their verb and the rest of their path: {@code get why} */
+    public HistoryHandler(HistoryParts parts, Map<String, HistoryRoute> routes) {
+        this.parts = parts;
+        this.history = parts.history();
+        this.feed = parts.feed();
+        this.kinds = parts.kinds();
+        this.routes = routes;
     }
 
     /**
@@ -77,40 +56,35 @@ public final class HistoryHandler {
      * @throws ApiException 404 for other paths and methods
      */
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
-        VisiblePast visible = new VisiblePast(caller, authorizer, feed, history);
+        VisiblePast visible = parts.visibleTo(caller);
         Query query = requestContext.query();
-        switch (info.verb() + ' ' + info.path().substring(HistoryPaths.PREFIX.length())) {
-            case "get replay" -> stream(requestContext, LINES, out -> state(query, visible, out));
-            case "get events" -> stream(requestContext, LINES, out -> story(query, visible, out));
-            case "get extent" -> stream(requestContext, LINES, this::extent);
-            case "get diff" -> stream(requestContext, LINES, out -> difference(query, visible, out));
-            case "get verify" -> stream(requestContext, LINES, this::verify);
-            case "get members" -> stream(requestContext, LINES, this::members);
-            case "get compaction" -> stream(requestContext, LINES, out -> line(out, status(history.compaction())));
-            case "post compaction" -> stream(requestContext, LINES, out -> compact(query, out));
-            case "get secret-keys" -> stream(requestContext, LINES, this::secretKeys);
+        String asked = info.verb() + ' ' + info.path().substring(HistoryPaths.PREFIX.length());
+        switch (asked) {
+            case "get replay" -> parts.lines(requestContext, out -> state(query, visible, out));
+            case "get events" -> parts.lines(requestContext, out -> story(query, visible, out));
+            case "get extent" -> parts.lines(requestContext, this::extent);
+            case "get diff" -> parts.lines(requestContext, out -> difference(query, visible, out));
+            case "get verify" -> parts.lines(requestContext, this::verify);
+            case "get members" -> parts.lines(requestContext, this::members);
+            case "get compaction" -> parts.lines(requestContext, out -> line(out, status(history.compaction())));
+            case "post compaction" -> parts.lines(requestContext, out -> compact(query, out));
+            case "get secret-keys" -> parts.lines(requestContext, this::secretKeys);
             case "post secret-keys" ->
-                stream(requestContext, LINES, out -> line(out, Json.object().put("rows", history.rotateSecretKey())));
-            case "get backup" -> stream(requestContext, GZIP, history::backup);
-            default -> throw ApiException.noSuchPath();
-        }
-    }
-
-    private void stream(RequestContext requestContext, String contentType, Writer writer) {
-        workers.execute(() -> {
-            StreamingResponse answer = new StreamingResponse(requestContext, contentType);
-            try {
-                writer.write(answer);
-                answer.close();
-            } catch (IOException | RuntimeException e) {
-                answer.fail(e);
+                parts.lines(requestContext, out -> line(out, Json.object().put("rows", history.rotateSecretKey())));
+            case "get backup" -> parts.stream(requestContext, GZIP, history::backup);
+            default -> {
+                HistoryRoute route = routes.get(asked);
+                if (route == null) {
+                    throw ApiException.noSuchPath();
+                }
+                route.serve(info, requestContext, caller);
             }
-        });
+        }
     }
 
     private void state(Query query, VisiblePast visible, OutputStream out) throws IOException {
         JournalRange extent = history.extent();
-        long revision = query.has("at") ? history.revisionAt(moment(query, "at")) : extent.head();
+        long revision = query.has("at") ? history.revisionAt(parts.moment(query, "at")) : extent.head();
         ObjectSelection selection = ObjectSelection.of(query, kinds);
         visible.listing(selection);
         line(out, head(extent).put("revision", revision));
@@ -130,8 +104,8 @@ public final class HistoryHandler {
             throw ApiException.badRequest("from: must specify the revision or time to compare with");
         }
         JournalRange extent = history.extent();
-        long from = history.revisionAt(moment(query, "from"));
-        long to = query.has("to") ? history.revisionAt(moment(query, "to")) : extent.head();
+        long from = history.revisionAt(parts.moment(query, "from"));
+        long to = query.has("to") ? history.revisionAt(parts.moment(query, "to")) : extent.head();
         ObjectSelection selection = ObjectSelection.of(query, kinds);
         visible.listing(selection);
         Predicate<ResourceKey> selected = selection.and(
@@ -145,8 +119,8 @@ public final class HistoryHandler {
 
     private void story(Query query, VisiblePast visible, OutputStream out) throws IOException {
         JournalRange extent = history.extent();
-        long after = query.has("from") ? before(moment(query, "from")) : RevisionRange.FROM_THE_BEGINNING;
-        long upTo = query.has("to") ? history.revisionAt(moment(query, "to")) : extent.head();
+        long after = query.has("from") ? before(parts.moment(query, "from")) : RevisionRange.FROM_THE_BEGINNING;
+        long upTo = query.has("to") ? history.revisionAt(parts.moment(query, "to")) : extent.head();
         String object = query.text("object");
         String namespace = query.has("namespace") ? query.text("namespace") : "default";
         List<ResourceKey> keys = object.isEmpty() ? List.of() : ResourceArgument.parse(object, namespace, kinds);
@@ -196,7 +170,7 @@ public final class HistoryHandler {
         if (!query.has("before")) {
             throw ApiException.badRequest("before: must specify the revision or time up to which history is compacted");
         }
-        CompactionResult result = history.compact(history.revisionAt(moment(query, "before")));
+        CompactionResult result = history.compact(history.revisionAt(parts.moment(query, "before")));
         line(out, Json.object().put("compacted", result.compacted()).put("deleted", result.deleted()));
     }
 
@@ -233,26 +207,5 @@ public final class HistoryHandler {
 
     private static ObjectNode head(JournalRange extent) {
         return Json.object().put("head", extent.head()).put("compacted", extent.compacted());
-    }
-
-    private PointInTime moment(Query query, String name) {
-        try {
-            return PointInTime.parse(query.text(name), clock.instant());
-        } catch (IllegalArgumentException e) {
-            throw ApiException.badRequest(name + ": " + Failures.text(e));
-        }
-    }
-
-    private static void line(OutputStream out, JsonNode line) {
-        line(out, Json.write(line));
-    }
-
-    private static void line(OutputStream out, byte[] line) {
-        try {
-            out.write(line);
-            out.write(NEW_LINE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
 /**
  * Parses {@code KIND/NAME} as kubectl does: by the kind's plural, singular or short name, with or without its group.
  */
-final class ResourceArgument {
+public final class ResourceArgument {
     private ResourceArgument() {}
 
     /**
@@ -19,7 +19,7 @@ final class ResourceArgument {
      *
      * @throws ApiException 400 if the kind is unknown
      */
-    static List<ResourceKey> parse(String text, String namespace, Kinds kinds) {
+    public static List<ResourceKey> parse(String text, String namespace, Kinds kinds) {
         int slash = text.indexOf('/');
         if (slash <= 0 || slash == text.length() - 1 || text.indexOf('/', slash + 1) >= 0) {
             throw ApiException.badRequest("specify an object as KIND/NAME, not as \"" + text + '"');
@@ -42,7 +42,7 @@ final class ResourceArgument {
      *
      * @throws ApiException 400 if the kind is unknown
      */
-    static String resource(String kind, Kinds kinds) {
+    public static String resource(String kind, Kinds kinds) {
         String wanted = kind.toLowerCase(Locale.ROOT);
         for (KindDefinition each : kinds.all()) {
             if (isMeant(each, wanted)) {

@@ -13,7 +13,7 @@ import dev.troupe.protocol.journal.ObjectEvent;
  * One row of the history as a JSON line: the user, the object, the events, and the merge patch from the previous
  * object. Values of Secrets are omitted, but not the fact that they changed.
  */
-final class StoryJson {
+public final class StoryJson {
     /** Replaces a changed secret value. */
     static final String HIDDEN = "(changed)";
 
@@ -21,7 +21,7 @@ final class StoryJson {
 
     private StoryJson() {}
 
-    static ObjectNode of(JournalEntry entry) {
+    public static ObjectNode of(JournalEntry entry) {
         ObjectEvent event = entry.event();
         ObjectNode line = Json.object()
                 .put("revision", entry.revision())
@@ -47,7 +47,7 @@ final class StoryJson {
     }
 
     /** The text of an event. */
-    static String text(DomainEvent fact) {
+    public static String text(DomainEvent fact) {
         return switch (fact) {
             case DomainEvent.Created() -> "created";
             case DomainEvent.Updated(String subresource) ->

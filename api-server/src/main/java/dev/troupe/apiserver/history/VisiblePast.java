@@ -19,7 +19,7 @@ import java.util.Map;
  * The part of the history that one request may see. Rights in a namespace reach back only to its creation: an earlier
  * namespace of the same name had other owners.
  */
-final class VisiblePast {
+public final class VisiblePast {
     private final UserInfo caller;
     private final Authorizer authorizer;
     private final ChangeFeed feed;
@@ -40,7 +40,7 @@ final class VisiblePast {
      * Prepares for a request for many objects, which needs the verb {@code list}. Reads the database, so it comes before
      * the reading of the objects, which holds one of the few connections.
      */
-    void listing(ObjectSelection selection) {
+    public void listing(ObjectSelection selection) {
         if (administrator) {
             return;
         }
@@ -56,7 +56,7 @@ final class VisiblePast {
     }
 
     /** As {@link #listing}, for a request that names an object. For this, {@code get} is enough. */
-    void naming(ResourceKey key) {
+    public void naming(ResourceKey key) {
         verbs = List.of("get", "list");
         if (!administrator && !namespace(key).isEmpty()) {
             feed.find(ResourceKey.clusterScoped(Resources.NAMESPACES, namespace(key)))
@@ -83,7 +83,7 @@ final class VisiblePast {
     }
 
     /** Whether the caller may see an object as it was in the state at a revision. */
-    boolean shows(ResourceKey key, long revision) {
+    public boolean shows(ResourceKey key, long revision) {
         // A rule for the name of one Namespace is meant for the present one.
         String name = key.resource().equals(Resources.NAMESPACES) ? "" : key.name();
         return administrator
@@ -93,12 +93,12 @@ final class VisiblePast {
     }
 
     /** Whether the caller may see a change. After a compaction, an object's last row can precede its namespace's first. */
-    boolean shows(JournalEntry entry) {
+    public boolean shows(JournalEntry entry) {
         return shows(entry.key(), entry.revision()) || (isPresent(entry.object()) && shows(entry.key(), feed.head()));
     }
 
     /** The object's JSON text. Only administrators, who can also make a backup, see the content of a replaced Secret. */
-    byte[] json(StoredObject object) {
+    public byte[] json(StoredObject object) {
         return administrator || !object.key().resource().equals(Resources.SECRETS) || isPresent(object)
                 ? object.json()
                 : Json.write(SecretContent.removed(object.tree()));

@@ -8,7 +8,15 @@ public final class HistoryPaths {
     /** With which they all begin. */
     public static final String PREFIX = "/troupe/";
 
-    private static final Set<String> FILTERED = Set.of("replay", "events", "diff", "extent");
+    private static final Set<String> FILTERED = Set.of(
+            "get replay",
+            "get events",
+            "get diff",
+            "get extent",
+            "get blame",
+            "get why",
+            "post plan",
+            "post policy-trial");
 
     private HistoryPaths() {}
 
@@ -22,8 +30,7 @@ public final class HistoryPaths {
      * journal.
      */
     static boolean isFiltered(RequestInfo info) {
-        return info.verb().equals("get")
-                && covers(info.path())
-                && FILTERED.contains(info.path().substring(PREFIX.length()));
+        return covers(info.path())
+                && FILTERED.contains(info.verb() + ' ' + info.path().substring(PREFIX.length()));
     }
 }

@@ -1,0 +1,64 @@
+package dev.troupe.apiserver.history;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Kinds;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.object.UserInfo;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+
+/**
+ * What the routes below {@code /troupe/} share.
+ *
+ * @param workers run operations that wait for the database and for clients
+ */
+public record HistoryParts(
+        ClusterHistory history,
+        Authorizer authorizer,
+        ChangeFeed feed,
+        Kinds kinds,
+        InstantSource clock,
+        Executor workers) {
+
+    /** The part of the history that a caller may see, for one request. */
+    public VisiblePast visibleTo(UserInfo caller) {
+        return new VisiblePast(caller, authorizer, feed, history);
+    }
+
+    /** Writes a response of JSON lines on a worker. */
+    public void lines(RequestContext requestContext, JsonLines.Writer writer) {
+        stream(requestContext, JsonLines.TYPE, writer);
+    }
+
+    void stream(RequestContext requestContext, String contentType, JsonLines.Writer writer) {
+        workers.execute(() -> {
+            StreamingResponse answer = new StreamingResponse(requestContext, contentType);
+            try {
+                writer.write(answer);
+                answer.close();
+            } catch (IOException | RuntimeException e) {
+                answer.fail(e);
+            }
+        });
+    }
+
+    /**
+     * Reads a point in time from a parameter.
+     *
+     * @throws ApiException 400 if it is none
+     */
+    public PointInTime moment(Query query, String name) {
+        try {
+            return PointInTime.parse(query.text(name), clock.instant());
+        } catch (IllegalArgumentException e) {
+            throw ApiException.badRequest(name + ": " + Failures.text(e));
+        }
+    }
+}
