@@ -1,0 +1,108 @@
+package dev.troupe.protocol.history;
+
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.UserInfo;
+import java.util.Locale;
+import java.util.Set;
+
+/** Who wrote a row: somebody who declares what should be, or a part of Troupe that derives the rest. */
+public enum Origin {
+    /** A user, or a tool that acts for users: any service account but those of Troupe's controllers, and add-ons' files. */
+    PERSON,
+
+    /** One of Troupe's controllers, the scheduler, or the API server itself. */
+    CONTROLLER,
+
+    /** The agent of a node, or a machine that joins. */
+    NODE;
+
+    private static final String SYSTEM_PREFIX = UserInfo.system("").user();
+    private static final String ADD_ONS = UserInfo.system("add-ons").user();
+    private static final String NODE_AGENT = UserInfo.system("node-agent").user();
+
+    /** By name, because people keep service accounts in kube-system too. Each has a role {@code system:controller:NAME}. */
+    private static final Set<String> CONTROLLERS = Set.of(
+            "attachdetach-controller",
+            "bootstrap-signer",
+            "certificate-controller",
+            "cloud-provider",
+            "clusterrole-aggregation-controller",
+            "cronjob-controller",
+            "custom-resource-definition-controller",
+            "daemon-set-controller",
+            "deployment-controller",
+            "device-taint-eviction-controller",
+            "disruption-controller",
+            "endpoint-controller",
+            "endpointslice-controller",
+            "endpointslicemirroring-controller",
+            "ephemeral-volume-controller",
+            "event-expiry-controller",
+            "event-recorder",
+            "expand-controller",
+            "flow-schema-controller",
+            "front-proxy-controller",
+            "generic-garbage-collector",
+            "horizontal-pod-autoscaler",
+            "ingress-status-controller",
+            "job-controller",
+            "legacy-service-account-token-cleaner",
+            "namespace-controller",
+            "node-controller",
+            "persistent-volume-binder",
+            "pod-garbage-collector",
+            "pv-protection-controller",
+            "pvc-protection-controller",
+            "rebalancer",
+            "replicaset-controller",
+            "replication-controller",
+            "resource-claim-controller",
+            "resourcequota-controller",
+            "root-ca-cert-publisher",
+            "route-controller",
+            "selinux-warning-controller",
+            "service-account-controller",
+            "service-account-key-controller",
+            "service-cidrs-controller",
+            "service-controller",
+            "service-ip-repair-controller",
+            "statefulset-controller",
+            "taint-eviction-controller",
+            "token-cleaner",
+            "tokens-controller",
+            "ttl-after-finished-controller",
+            "ttl-controller",
+            "validatingadmissionpolicy-status-controller",
+            "volumeattributesclass-protection-controller");
+
+    /** The origin of a row. */
+    public static Origin of(JournalEntry entry) {
+        return of(entry.event().by());
+    }
+
+    /** The origin of a user's writes. */
+    public static Origin of(UserInfo author) {
+        return of(author.user());
+    }
+
+    /** The origin of the writes under a user name. */
+    public static Origin of(String user) {
+        if (user.startsWith("system:node:") || user.startsWith("system:bootstrap:") || user.equals(NODE_AGENT)) {
+            return NODE;
+        }
+        boolean controller = user.startsWith(UserInfo.CONTROLLER_PREFIX)
+                ? CONTROLLERS.contains(user.substring(UserInfo.CONTROLLER_PREFIX.length()))
+                : user.equals(UserInfo.SCHEDULER.user()) || (user.startsWith(SYSTEM_PREFIX) && !user.equals(ADD_ONS));
+        return controller ? CONTROLLER : PERSON;
+    }
+
+    /** Whether people or their tools wrote it. */
+    public boolean isPerson() {
+        return this == PERSON;
+    }
+
+    /** As in JSON: {@code person}, {@code controller}, {@code node}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
