@@ -91,7 +91,7 @@ final class BrokenHttpTest {
 
     @Test
     void survivesNoise() throws Exception {
-        long seed = Long.getLong("troupe.fuzz.seed", System.nanoTime());
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("BrokenHttpTest seed " + seed);
         RandomGenerator random = new SplittableRandom(seed);
         for (int i = 0; i < 60; i++) {

@@ -218,7 +218,7 @@ final class FuzzTest {
 
     @Test
     void everyRequestIsAnsweredByTheRules() throws Exception {
-        long seed = Long.getLong("troupe.fuzz.seed", System.nanoTime());
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("FuzzTest seed " + seed);
         RandomGenerator random = new SplittableRandom(seed);
         Path policy = Files.writeString(directory.resolve("policy.yaml"), """

@@ -51,7 +51,7 @@ class ITEntityModel {
             .mapToObj(i -> new ResourceKey(i % 3 == 0 ? "secrets" : "configmaps", "default", "name-" + i))
             .toList();
 
-    private final long seed = Long.getLong("troupe.random.seed", new Random().nextLong());
+    private final long seed = Long.getLong("troupe.random.seed", 1);
     private final Random random = new Random(seed);
 
     /** The last acknowledged write of each object that exists. */

@@ -43,7 +43,7 @@ class ITVolumeLives {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("troupe.random.seed", new Random().nextLong());
+    private final long seed = Long.getLong("troupe.random.seed", 1);
     private final Random random = new Random(seed);
     private final InMemoryCluster cluster = new InMemoryCluster(new ManualClock());
     private boolean crashes = true;

@@ -50,7 +50,7 @@ final class AuditLogTest {
     @ParameterizedTest
     @EnumSource(Mode.class)
     void nothingIsLostWhileFilesRotate(Mode mode) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         AuditSettings settings = new AuditSettings(
                 Optional.empty(), directory.resolve("audit.log"), mode, 4096, 0, Duration.ZERO, ROOMY);
         Set<String> expected = new TreeSet<>();

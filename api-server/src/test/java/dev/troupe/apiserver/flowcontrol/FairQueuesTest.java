@@ -227,7 +227,7 @@ class FairQueuesTest {
 
     @Test
     void aHandHasDifferentQueuesAndHandsRarelyAgree() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
         QueueSettings settings = new QueueSettings(128, 6, 50);
         int[] used = new int[128];

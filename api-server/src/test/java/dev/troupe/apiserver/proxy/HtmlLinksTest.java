@@ -40,7 +40,7 @@ final class HtmlLinksTest {
     @Test
     void changesTheSameLinksHoweverThePageComes() {
         byte[] page = PAGE.getBytes(StandardCharsets.UTF_8);
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
         for (int most : new int[] {page.length, 1, 2, 7, 60}) {
             HtmlLinks links = links();

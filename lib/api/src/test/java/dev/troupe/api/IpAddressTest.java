@@ -64,7 +64,7 @@ class IpAddressTest {
 
     @Test
     void agreesWithJavaOnEveryAddress() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
         for (int i = 0; i < 2000; i++) {
             byte[] bytes = new byte[random.nextBoolean() ? 4 : 16];

@@ -19,24 +19,24 @@ class ITAddOns {
     void aFileWithADefinitionAndItsObjectComesAndGoes(ClusterUnderTest cluster, Workspace workspace)
             throws IOException {
         Path file = Files.createDirectories(cluster.directory().resolve("manifests"))
-                .resolve("gadgets.yaml");
-        String definition = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/gadgets.add-ons.example.com";
-        String gadget = "/apis/add-ons.example.com/v1/namespaces/" + workspace.namespace() + "/gadgets/first";
+                .resolve("sprockets.yaml");
+        String definition = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/sprockets.add-ons.example.com";
+        String sprocket = "/apis/add-ons.example.com/v1/namespaces/" + workspace.namespace() + "/sprockets/first";
         Files.writeString(file, """
                 apiVersion: add-ons.example.com/v1
-                kind: Gadget
+                kind: Sprocket
                 metadata: {name: first, namespace: %s}
                 ---
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
-                metadata: {name: gadgets.add-ons.example.com}
+                metadata: {name: sprockets.add-ons.example.com}
                 spec:
                   group: add-ons.example.com
                   scope: Namespaced
-                  names: {kind: Gadget, plural: gadgets}
+                  names: {kind: Sprocket, plural: sprockets}
                   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
                 """.formatted(workspace.namespace()));
-        workspace.awaitTrue(() -> workspace.api().get(gadget).code() == 200);
+        workspace.awaitTrue(() -> workspace.api().get(sprocket).code() == 200);
         assertThat(new CommandLineOfTroupe(cluster.directory()).run("history", "-n", workspace.namespace()))
                 .containsPattern("system:troupe:add-ons .*first: created");
 

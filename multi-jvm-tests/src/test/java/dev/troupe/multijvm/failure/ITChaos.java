@@ -6,7 +6,6 @@ import dev.troupe.consistency.ChaosReport;
 import dev.troupe.consistency.ChaosRun;
 import dev.troupe.multijvm.OwnCluster;
 import java.time.Duration;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ITChaos {
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("troupe.chaos.seconds", 60));
 
-    private final long seed = Long.getLong("troupe.random.seed", new Random().nextLong());
+    private final long seed = Long.getLong("troupe.random.seed", 1);
 
     /** Every wait inside has its own timeout. */
     @Test

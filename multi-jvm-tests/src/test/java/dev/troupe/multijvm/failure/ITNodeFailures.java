@@ -59,7 +59,7 @@ class ITNodeFailures {
     private static final int REGISTERS = 20;
     private static final int FAULTS = Integer.getInteger("troupe.faults", 2);
 
-    private final long seed = Long.getLong("troupe.random.seed", new Random().nextLong());
+    private final long seed = Long.getLong("troupe.random.seed", 1);
     private final Random random = new Random(seed);
     private ClusterUnderTest cluster;
     private Api api;

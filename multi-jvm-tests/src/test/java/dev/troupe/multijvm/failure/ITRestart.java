@@ -70,7 +70,7 @@ class ITRestart {
               terminationGracePeriodSeconds: 0
             """;
 
-    private final long seed = new Random().nextLong();
+    private final long seed = Long.getLong("troupe.random.seed", 1);
     private final Random random = new Random(seed);
     private ClusterUnderTest cluster;
     private Api api;

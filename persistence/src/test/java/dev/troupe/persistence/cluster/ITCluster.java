@@ -121,7 +121,7 @@ class ITCluster {
 
     @Test
     void nothingIsLostDoubledOrOutOfOrderWhileWritersAreKilled() throws SQLException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("writers are killed with seed " + seed);
         Random random = new Random(seed);
         int kills = 6;

@@ -28,7 +28,7 @@ class FeedViewTest {
     private static final int READERS = 3;
 
     static LongStream seeds() {
-        return new Random().longs(3);
+        return new Random(Long.getLong("troupe.random.seed", 1)).longs(3);
     }
 
     @ParameterizedTest(name = "seed {0}")

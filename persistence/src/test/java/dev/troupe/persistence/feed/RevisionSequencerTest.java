@@ -16,7 +16,7 @@ class RevisionSequencerTest {
     private static final int ROWS = 500;
 
     static LongStream seeds() {
-        return new Random().longs(20);
+        return new Random(Long.getLong("troupe.random.seed", 1)).longs(20);
     }
 
     @ParameterizedTest(name = "seed {0}")

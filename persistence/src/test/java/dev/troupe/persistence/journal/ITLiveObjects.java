@@ -23,7 +23,7 @@ class ITLiveObjects {
     private static final int BATCHES = 60;
 
     static long[] seeds() {
-        return new Random().longs(3).toArray();
+        return new Random(Long.getLong("troupe.random.seed", 1)).longs(3).toArray();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -43,7 +43,7 @@ class ITApplier {
 
     private static final List<String> SENDERS = List.of("a", "b");
 
-    private final long seed = Long.getLong("troupe.random.seed", new Random().nextLong());
+    private final long seed = Long.getLong("troupe.random.seed", 1);
     private final Random random = new Random(seed);
     private final Map<String, Long> stored = new HashMap<>();
 

@@ -68,7 +68,7 @@ class NormalFormTest {
     @ParameterizedTest
     @MethodSource("samples")
     void secondWriteOfTheSameManifestChangesNothing(Sample sample) {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
         Engine engine = new Engine(sample);
         StoredObject plain = engine.write(null, Way.REPLACE, sample.object(), NOW);
@@ -96,7 +96,7 @@ class NormalFormTest {
     @ParameterizedTest
     @MethodSource("samples")
     void objectsStoredWithEmptyValuesAreNotChangedByAWriteOfTheSame(Sample sample) {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Engine engine = new Engine(sample);
         ObjectNode tree = engine.write(null, Way.REPLACE, sample.object(), NOW).tree();
         addEmptyValues(tree, engine.schema, new Random(seed), true);

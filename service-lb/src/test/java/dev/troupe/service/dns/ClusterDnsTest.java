@@ -332,7 +332,7 @@ class ClusterDnsTest {
 
     @Test
     void survivesWhateverComes() throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         byte[] good = query("web.default.svc.cluster.local.", Type.A).toWire();

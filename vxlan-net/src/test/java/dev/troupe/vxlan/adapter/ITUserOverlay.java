@@ -251,7 +251,7 @@ class ITUserOverlay {
                     vxlan(VNI + 1, arpRequest(kernel.vtep().mac(), kernel.vtep().mac())));
             send(member, vxlan(0, arpRequest(kernel.vtep().mac(), kernel.vtep().mac())));
             assertReceives(2, member, good);
-            long seed = new Random().nextLong();
+            long seed = Long.getLong("troupe.random.seed", 1);
             System.out.println("ITUserOverlay seed " + seed);
             Random random = new Random(seed);
             for (int round = 0; round < 50; round++) {

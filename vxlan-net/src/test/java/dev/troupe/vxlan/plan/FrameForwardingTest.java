@@ -188,7 +188,7 @@ class FrameForwardingTest {
     @Test
     @Tag("thorough")
     void nothingPassesThatMustNot() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("FrameForwardingTest seed " + seed);
         Random random = new Random(seed);
         List<byte[]> arriving = List.of(

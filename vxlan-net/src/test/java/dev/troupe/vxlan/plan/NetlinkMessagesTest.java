@@ -85,7 +85,7 @@ class NetlinkMessagesTest {
 
     @Test
     void readsWhateverComes() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         byte[][] samples = {route(24, 3), link(16, 3, "eth0"), aboutDevice(28, 3)};

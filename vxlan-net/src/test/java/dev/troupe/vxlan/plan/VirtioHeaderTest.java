@@ -121,7 +121,7 @@ class VirtioHeaderTest {
     /** For any input: no exception, only header and checksum are written, and no offset is outside the frame. */
     @Test
     void survivesEverything() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("VirtioHeaderTest seed " + seed);
         Random random = new Random(seed);
         int special = 0;

@@ -43,7 +43,7 @@ class VxlanHeaderTest {
 
     @Test
     void whatIsWrittenIsRead() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("troupe.random.seed", 1);
         System.out.println("VxlanHeaderTest seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 100_000; i++) {

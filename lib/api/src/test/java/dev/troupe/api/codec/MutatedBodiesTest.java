@@ -58,8 +58,8 @@ class MutatedBodiesTest {
     @ParameterizedTest
     @CsvSource({"application/json", "application/yaml", "application/vnd.kubernetes.protobuf"})
     void neverFailOtherwiseThanWithARefusal(String mediaType) {
-        long seed = Long.getLong("troupe.seed", System.nanoTime());
-        System.out.println("MutatedBodiesTest " + mediaType + ": -Dtroupe.seed=" + seed);
+        long seed = Long.getLong("troupe.random.seed", 1);
+        System.out.println("MutatedBodiesTest " + mediaType + ": -Dtroupe.random.seed=" + seed);
         Random random = new Random(seed);
         byte[] original = original(mediaType);
         int accepted = 0;

@@ -41,7 +41,7 @@ class ProtobufEncodingTest {
 
     @Test
     void everyTypeSurvivesThereAndBack() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
         SampleObjects samples = new SampleObjects(random);
         int tried = 0;

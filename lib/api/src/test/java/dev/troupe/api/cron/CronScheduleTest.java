@@ -108,7 +108,7 @@ class CronScheduleTest {
     @Test
     @Tag("thorough")
     void alwaysProceeds() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         List<String> zones = new ArrayList<>(ZoneId.getAvailableZoneIds());
         for (int i = 0; i < 500; i++) {

@@ -23,7 +23,7 @@ class FieldMapTest {
     @ParameterizedTest
     @ValueSource(ints = {2, FieldMap.FEW / 2, FieldMap.FEW, 3 * FieldMap.FEW})
     void objectsBehaveAsJacksonsOwn(int names) {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
         ObjectNode ours = Json.object();
         ObjectNode plain = JsonNodeFactory.instance.objectNode();

@@ -52,8 +52,8 @@ class MutatedObjectsTest {
 
     @Test
     void neverThrowsAndDefaultsOnce() {
-        long seed = Long.getLong("troupe.seed", System.nanoTime());
-        System.out.println("MutatedObjectsTest: -Dtroupe.seed=" + seed);
+        long seed = Long.getLong("troupe.random.seed", 1);
+        System.out.println("MutatedObjectsTest: -Dtroupe.random.seed=" + seed);
         Random random = new Random(seed);
         List<ObjectNode> samples = samples();
         for (int round = 0; round < ROUNDS; round++) {

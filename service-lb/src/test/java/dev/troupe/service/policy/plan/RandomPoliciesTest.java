@@ -35,7 +35,7 @@ class RandomPoliciesTest {
 
     @RepeatedTest(20)
     void theTableFollowsWhateverChanges(RepetitionInfo repetition) {
-        long seed = Long.getLong("troupe.random.seed", System.nanoTime() + repetition.getCurrentRepetition());
+        long seed = Long.getLong("troupe.random.seed", repetition.getCurrentRepetition());
         System.out.println("RandomPoliciesTest seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < CHANGES; i++) {

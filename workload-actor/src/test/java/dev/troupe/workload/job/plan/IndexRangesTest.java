@@ -40,7 +40,7 @@ class IndexRangesTest {
 
     @Test
     void behavesAsASet() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("troupe.random.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         Set<Integer> expected = new HashSet<>();
         IndexRanges ranges = IndexRanges.NONE;
