@@ -14,14 +14,14 @@ import java.util.function.Predicate;
  * @param namespace only the objects of this namespace, and the namespace itself; empty for all objects
  * @param resources only these resources, as in keys; empty for all
  */
-record ObjectSelection(String namespace, Set<String> resources) implements Predicate<ResourceKey> {
+public record ObjectSelection(String namespace, Set<String> resources) implements Predicate<ResourceKey> {
 
     /**
      * Reads {@code namespace} and {@code kind}. Several kinds are separated by commas.
      *
      * @throws dev.troupe.api.ApiException 400 for an unknown kind
      */
-    static ObjectSelection of(Query query, Kinds kinds) {
+    public static ObjectSelection of(Query query, Kinds kinds) {
         Set<String> resources = new HashSet<>();
         for (String list : query.all("kind")) {
             for (String kind : list.split(",")) {

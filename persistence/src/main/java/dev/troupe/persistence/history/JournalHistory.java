@@ -41,6 +41,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /** The cluster's history, read from the journal. */
@@ -151,6 +152,17 @@ public final class JournalHistory implements ClusterHistory {
                     entry.committedAt(row.ordering());
                     each.accept(entry);
                 });
+            }
+            return snapshot.extent();
+        });
+    }
+
+    @Override
+    public void storiesBackwards(Iterable<ResourceKey> objects, long upTo, Predicate<JournalEntry> wantsMore) {
+        reading(snapshot -> {
+            index(snapshot).requireState(upTo);
+            for (ResourceKey object : objects) {
+                BackwardStory.read(snapshot, object.path(), upTo, wantsMore);
             }
             return snapshot.extent();
         });

@@ -73,6 +73,19 @@ class ITJournalHistory {
     }
 
     @Test
+    void storiesAreToldBackwardsWhileTheCallerWantsMore() {
+        write();
+        for (int i = 6; i <= 15; i++) {
+            node.put(A, "" + i);
+        }
+        List<Long> told = new ArrayList<>();
+        node.persistence()
+                .history()
+                .storiesBackwards(List.of(B, A), 14, entry -> told.add(entry.revision()) && entry.exists());
+        assertThat(told).containsExactly(5L, 4L, 14L, 13L, 12L, 11L, 10L, 9L, 8L, 7L, 6L, 3L, 1L);
+    }
+
+    @Test
     void oneResourceCanBeToldAlone() {
         write();
         node.put(new ResourceKey("configmapsx", "default", "c"), "6");

@@ -1,14 +1,18 @@
 package dev.troupe.protocol.history;
 
+import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The cluster's history. Every call reads the database and blocks until the database and the consumer have finished;
@@ -44,6 +48,23 @@ public interface ClusterHistory {
 
     /** Returns the selected events in revision order. */
     void story(RevisionRange span, Consumer<JournalEntry> each);
+
+    /**
+     * Returns the events of some objects, one object after the other, each from a revision back to its oldest row.
+     *
+     * @param wantsMore answers false to go on with the next object
+     */
+    default void storiesBackwards(Iterable<ResourceKey> objects, long upTo, Predicate<JournalEntry> wantsMore) {
+        for (ResourceKey object : objects) {
+            List<JournalEntry> entries = new ArrayList<>();
+            story(new RevisionRange(RevisionRange.FROM_THE_BEGINNING, upTo, object), entries::add);
+            for (JournalEntry entry : entries.reversed()) {
+                if (entry.revision() <= upTo && !wantsMore.test(entry)) {
+                    break;
+                }
+            }
+        }
+    }
 
     /**
      * Replays every object's events, starting with its first stored object, and compares the result with the rows and
