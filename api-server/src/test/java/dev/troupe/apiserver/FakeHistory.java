@@ -5,6 +5,7 @@ import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.JournalRows;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A history that the test defines. */
 public final class FakeHistory implements ClusterHistory {
@@ -70,6 +72,11 @@ public final class FakeHistory implements ClusterHistory {
         entries.stream()
                 .filter(entry -> span.object() == null || entry.key().equals(span.object()))
                 .forEach(each);
+    }
+
+    @Override
+    public <T> T lookUp(Function<JournalRows, T> reader) {
+        return reader.apply(new ListedRows(entries));
     }
 
     @Override

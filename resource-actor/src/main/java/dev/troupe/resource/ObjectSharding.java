@@ -155,7 +155,8 @@ public final class ObjectSharding implements ObjectClient {
             return send(request);
         }
         span.put("object", request.key().path());
-        RequestOrigin origin = new RequestOrigin(RequestOrigin.idOf(options), span.traceparent());
+        RequestOrigin origin =
+                new RequestOrigin(RequestOrigin.idOf(options), span.traceparent(), RequestOrigin.causeOf(options));
         return send(request.with(options.causedBy(origin))).whenComplete((written, failure) -> {
             if (failure != null) {
                 span.failed(Failures.text(failure));

@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.StoredObject;
@@ -113,8 +114,13 @@ final class PodWriter {
                 scheduler + ": preempting to accommodate a higher priority pod",
                 clock.instant());
         update(victim.key(), patch)
-                .thenCompose(marked -> objects.write(
-                                new WriteRequest.Delete(victim.key(), null, null, victim.uid(), null, options()))
+                .thenCompose(marked -> objects.write(new WriteRequest.Delete(
+                                victim.key(),
+                                null,
+                                null,
+                                victim.uid(),
+                                null,
+                                options().because(Reason.PREEMPTED.at(preemptor.object()))))
                         .thenAccept(deleted -> recordPreemption(marked.object(), preemptor, node)))
                 .whenComplete((deleted, failure) -> {
                     if (failure != null) {

@@ -9,6 +9,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.scheduler.plan.RebalancePlan;
 import dev.troupe.scheduler.plan.Rebalancing;
@@ -120,14 +121,24 @@ public final class Rebalancer implements Reconciler<String> {
     }
 
     private CompletionStage<ReconcileResult> evict(RebalancePlan.Move move) {
-        return writer.update(move.pod().key(), "eviction", move.eviction()).handle((_, refusal) -> {
-            if (refusal != null) {
-                forbidden = Rebalancing.isRefusal(ObjectWriter.refusal(refusal).code());
-                return ReconcileResult.FAILED; // the writer has logged why
-            }
-            parts.events().record(move.controller(), "", "Normal", "Rebalanced", "Evicted to move " + move, COMPONENT);
-            return ReconcileResult.again(PAUSE);
-        });
+        return writer.because(Reason.REBALANCED.at(0))
+                .update(move.pod().key(), "eviction", move.eviction())
+                .handle((_, refusal) -> {
+                    if (refusal != null) {
+                        forbidden = Rebalancing.isRefusal(
+                                ObjectWriter.refusal(refusal).code());
+                        return ReconcileResult.FAILED; // the writer has logged why
+                    }
+                    parts.events()
+                            .record(
+                                    move.controller(),
+                                    "",
+                                    "Normal",
+                                    "Rebalanced",
+                                    "Evicted to move " + move,
+                                    COMPONENT);
+                    return ReconcileResult.again(PAUSE);
+                });
     }
 
     /** An eviction without a clear answer may still have happened, so nothing follows it. */

@@ -12,16 +12,20 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.DisruptionTarget;
 import dev.troupe.scheduler.plan.Eviction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,8 +63,8 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
     /** Pods of unreachable nodes whose last eviction has failed. */
     private final Set<ResourceKey> failed = new HashSet<>();
 
-    /** The NoExecute taints of a node, and when they were first seen. */
-    private record Tainted(List<Taint> taints, Instant firstSeen) {}
+    /** The NoExecute taints of a node, when they were first seen, and the revision in which they were. */
+    private record Tainted(List<Taint> taints, Instant firstSeen, long revision) {}
 
     /** Creates the actor that runs once in the cluster. */
     public static Behavior<ReconcileLoop.Message> create(Controller.Context parts) {
@@ -104,7 +108,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
             tainted.remove(node);
         } else {
             Instant since = before == null ? parts.clock().instant() : before.firstSeen();
-            tainted.put(node, new Tainted(taints, since));
+            tainted.put(node, new Tainted(taints, since, change.revision()));
         }
         byNode.getOrDefault(node, Set.of()).forEach(queue);
     }
@@ -206,6 +210,7 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
     private CompletionStage<ReconcileResult> evict(StoredObject pod) {
         String uid = pod.header().uid();
         record(pod, "Marking for deletion Pod ");
+        Cause cause = cause(pod);
         ObjectNode patch = DisruptionTarget.patch(
                 uid,
                 "DeletionByTaintManager",
@@ -215,8 +220,22 @@ public final class TaintEviction implements Reconciler<ResourceKey> {
                 .handle((written, refused) ->
                         refused != null && ObjectWriter.refusal(refused).code() == UNAVAILABLE
                                 ? CompletableFuture.completedFuture(ReconcileResult.FAILED)
-                                : ReconcileResult.of(writer.delete(pod.key(), uid)))
+                                : ReconcileResult.of(writer.because(cause).delete(pod.key(), uid)))
                 .thenCompose(deleted -> deleted);
+    }
+
+    /** The taint that the pod tolerates for the shortest time. */
+    private Cause cause(StoredObject pod) {
+        Tainted node = tainted.get(pod.header().nodeName());
+        if (node == null) {
+            return Cause.UNKNOWN;
+        }
+        List<Toleration> tolerations = pod.asPod().spec().tolerations();
+        Taint first = Collections.min(
+                node.taints(),
+                Comparator.comparing(taint -> Objects.requireNonNullElse(
+                        Eviction.deadline(tolerations, List.of(taint), node.firstSeen()), Instant.MAX)));
+        return Reason.TAINT.at(node.revision()).noting(first.key());
     }
 
     private void record(StoredObject pod, String what) {

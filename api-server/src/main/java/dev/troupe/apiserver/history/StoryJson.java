@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
@@ -37,6 +38,11 @@ public final class StoryJson {
                 .put("uid", entry.object().header().uid());
         ArrayNode facts = line.putArray("facts");
         event.facts().forEach(fact -> facts.add(text(fact)));
+        Cause cause = event.cause();
+        if (cause != null) {
+            // The note may tell about an object that the caller may not read.
+            line.putObject("cause").put("reason", cause.reason()).put("revision", cause.revision());
+        }
         JsonNode patch = event.mergePatch();
         if (patch != null) {
             line.set(

@@ -6,6 +6,8 @@ import dev.troupe.apiserver.request.WriteParameters;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
@@ -47,8 +49,16 @@ public record ApiRequest(
      */
     WriteOptions writeOptions(String optionsKind, boolean apply, Instant now) {
         WriteOptions options = WriteParameters.read(query, optionsKind, apply, caller, headers.userAgent(), now)
-                .causedBy(origin);
+                .causedBy(origin)
+                .because(cause());
         return resource.group().equals(resource.kind().group()) ? options : options.through(resource.group());
+    }
+
+    /** The only cause that clients can give: a worker tells why it stopped containers. */
+    private @Nullable Cause cause() {
+        return query.has(Reason.STOPPED_PARAMETER) && caller.groups().contains(UserInfo.NODES)
+                ? Reason.STOPPED.at(0).noting(query.text(Reason.STOPPED_PARAMETER))
+                : null;
     }
 
     /**

@@ -91,6 +91,23 @@ class MessagesTest {
         assertThat(JSON.readTree(written.toString())).isEqualTo(write);
     }
 
+    /** To earlier versions the cause is an unknown field of the origin, as "ofTomorrow" is to this one. */
+    @Test
+    void aWriteCarriesItsCause() throws IOException {
+        ObjectNode write = (ObjectNode) samples("object-write-1.json").get(0);
+        write.withObject("/request/options/origin/cause")
+                .put("reason", "of-tomorrow")
+                .put("revision", 7)
+                .put("note", "");
+        ObjectNode later = write.deepCopy();
+        later.withObject("/request/options/origin/ofTomorrow").put("reason", "more");
+
+        Object message = read(CBOR.writeValueAsBytes(later), "object-write");
+
+        JsonNode written = CBOR.readTree(serialization.serialize(message).get());
+        assertThat(JSON.readTree(written.toString())).isEqualTo(write);
+    }
+
     @Test
     @Tag("thorough")
     void everyMessageHasAName() {

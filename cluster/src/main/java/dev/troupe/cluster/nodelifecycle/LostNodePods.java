@@ -16,6 +16,8 @@ import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.node.RestartGrace;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.DisruptionTarget;
@@ -56,6 +58,8 @@ final class LostNodePods {
     private final NodeMonitor monitor;
     private final Map<String, State> affected = new HashMap<>();
     private final Map<String, Instant> missingSince = new HashMap<>();
+    /** The deletions of Node objects that have left pods. */
+    private final Map<String, Cause> removals = new HashMap<>();
     /** Missing nodes whose entities have confirmed that no Node object exists. Written when their answers arrive. */
     private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
 
@@ -69,6 +73,20 @@ final class LostNodePods {
         this.context = context;
         this.writer = writer;
         this.monitor = monitor;
+    }
+
+    /** A Node object was deleted. */
+    void removed(StoredObject node) {
+        removals.put(node.key().name(), Reason.NODE.at(node));
+    }
+
+    /** The cause of what is done because a node does not answer. */
+    static Cause silence(String node) {
+        return Reason.SILENT.at(0).noting(node);
+    }
+
+    private Cause removal(StoredObject pod) {
+        return removals.getOrDefault(pod.header().nodeName(), Reason.NODE.at(0));
     }
 
     boolean isAffected(String node) {
@@ -88,6 +106,7 @@ final class LostNodePods {
     boolean update(String name, @Nullable NodeSummary node, Supplier<Brake> brake) {
         if (node != null) {
             missingSince.remove(name);
+            removals.remove(name);
             confirmed.remove(name);
         }
         NodeReachability reachability = monitor.reachability(name);
@@ -110,6 +129,7 @@ final class LostNodePods {
                 .isEmpty();
         if (empty) {
             missingSince.remove(node);
+            removals.remove(node);
             confirmed.remove(node);
             monitor.unfence(node);
             return ReconcileResult.nothing();
@@ -157,7 +177,9 @@ final class LostNodePods {
         if (node.reachability() == NodeReachability.HERE) {
             return stop(pod);
         }
-        return ExclusivePods.is(pod) && !node.fenced() ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE);
+        return ExclusivePods.is(pod) && !node.fenced()
+                ? ReconcileResult.nothing()
+                : deleteNow(pod, NO_NODE, removal(pod));
     }
 
     private CompletionStage<ReconcileResult> ofLostNode(StoredObject pod, State state, NodeSummary node) {
@@ -165,7 +187,11 @@ final class LostNodePods {
         if (off != null
                 && (pod.header().terminating()
                         || pod.asPod().spec().tolerations().stream().noneMatch(each -> each.tolerates(off)))) {
-            return deleteNow(pod, "PodGC: node is out of service");
+            Cause taint = context.feed()
+                    .find(nodeKey(pod))
+                    .map(found -> Reason.TAINT.at(found).noting(off.key()))
+                    .orElse(Cause.UNKNOWN);
+            return deleteNow(pod, "PodGC: node is out of service", taint);
         }
         Duration stopAfter = state.fenced() && state.brake() == Brake.NONE
                 ? ExclusivePods.certainlyStoppedAfter(pod, context.feed()).orElse(null)
@@ -198,7 +224,7 @@ final class LostNodePods {
                     String message = "Node " + name + " has had no lease for longer than " + StopAfter.ANNOTATION
                             + " allows, so its watchdog has stopped this exclusive pod. Deleting it, so that it can be replaced";
                     context.events().record(pod, "", "Warning", "StoppedWithoutLease", message, COMPONENT);
-                    return deleteNow(pod, "PodGC: node does not answer");
+                    return deleteNow(pod, "PodGC: node does not answer", silence(name));
                 })
                 .whenComplete((result, failure) -> replacing.remove(pod.key()));
     }
@@ -225,35 +251,38 @@ final class LostNodePods {
         }
         return node.unknownSince() != null && PodLossPlan.isJustReported(pod, node.unknownSince(), now())
                 ? again(SOON)
-                : ReconcileResult.of(writer.strategicStatus(pod.key(), patch));
+                : ReconcileResult.of(writer.because(silence(node.name())).strategicStatus(pod.key(), patch));
     }
 
     /** Deletes a pod with its own grace period; if its node's agent does not stop it in time, immediately. */
     private CompletionStage<ReconcileResult> stop(StoredObject pod) {
         Instant deletion = pod.metadata().deletionTimestamp();
         if (deletion == null) {
+            ObjectWriter deleter = writer.because(removal(pod));
             return ReconcileResult.of(writer.strategicStatus(pod.key(), disruption(pod, NO_NODE))
-                    .thenCompose(marked -> writer.delete(pod.key(), pod.header().uid())));
+                    .thenCompose(
+                            marked -> deleter.delete(pod.key(), pod.header().uid())));
         }
         Duration left = Duration.between(now(), deletion.plus(QUARANTINE));
         if (left.isPositive()) {
             return again(left);
         }
-        return ExclusivePods.is(pod) ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE);
+        return ExclusivePods.is(pod) ? ReconcileResult.nothing() : deleteNow(pod, NO_NODE, removal(pod));
     }
 
     /** Marks the pod as failed first: those who count it, as its Job, must know that it has not succeeded. */
-    private CompletionStage<ReconcileResult> deleteNow(StoredObject pod, String cause) {
+    private CompletionStage<ReconcileResult> deleteNow(StoredObject pod, String message, Cause cause) {
+        ObjectWriter deleter = writer.because(cause);
         String uid = pod.header().uid();
         if (PodPhases.finished(pod)) {
-            return ReconcileResult.of(writer.deleteNow(pod.key(), uid));
+            return ReconcileResult.of(deleter.deleteNow(pod.key(), uid));
         }
-        ObjectNode patch = disruption(pod, cause);
+        ObjectNode patch = disruption(pod, message);
         // The decision may rest on annotations that have changed since.
         Json.child(patch, "metadata").put("resourceVersion", Long.toString(pod.revision()));
         Json.child(patch, "status").put("phase", "Failed");
         return ReconcileResult.of(
-                writer.strategicStatus(pod.key(), patch).thenCompose(marked -> writer.deleteNow(pod.key(), uid)));
+                deleter.strategicStatus(pod.key(), patch).thenCompose(marked -> deleter.deleteNow(pod.key(), uid)));
     }
 
     private ObjectNode disruption(StoredObject pod, String cause) {

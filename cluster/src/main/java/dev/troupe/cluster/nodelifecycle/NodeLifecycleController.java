@@ -106,6 +106,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
             nodes.remove(key.name());
             summaries.remove(key.name());
             workers.forget(key.name());
+            pods.removed(change.object());
         } else {
             nodes.put(key.name(), change.object());
             summaries.put(key.name(), NodeSummary.of(change.object()));
@@ -190,14 +191,17 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
 
     private CompletionStage<ReconcileResult> updateHealth(StoredObject node, NodeReachability reachability) {
         NodeView view = node.asNode();
+        ObjectWriter health = reachability.mayAnswer()
+                ? writer
+                : writer.because(LostNodePods.silence(node.key().name()));
         ObjectNode status = NodeHealthPlan.statusPatch(view, reachability, now());
         if (status != null) {
             String message = "Node " + node.key().name() + " status is now: NodeNotReady";
             context.events().record(node, "", "Normal", "NodeNotReady", message, COMPONENT);
-            return ReconcileResult.of(writer.status(node.key(), status));
+            return ReconcileResult.of(health.status(node.key(), status));
         }
         ObjectNode taints = NodeHealthPlan.taintPatch(view, Long.toString(node.revision()), reachability, now());
-        return taints == null ? ReconcileResult.nothing() : ReconcileResult.of(writer.merge(node.key(), taints));
+        return taints == null ? ReconcileResult.nothing() : ReconcileResult.of(health.merge(node.key(), taints));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodPhases;
 import java.util.Comparator;
@@ -53,7 +54,7 @@ public final class TerminatedPods implements Reconciler<String> {
     }
 
     private TerminatedPods(Controller.Context context, int most) {
-        this.writer = new ObjectWriter(context, LostNodePods.COMPONENT);
+        this.writer = new ObjectWriter(context, LostNodePods.COMPONENT).because(Reason.LIMIT.at(0));
         this.most = most;
     }
 

@@ -6,6 +6,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -14,6 +15,7 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.protocol.object.WriteResponse;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ public final class ObjectWriter {
     private final String component;
     private final UserInfo caller;
     private final FailureLog failures;
+    private final @Nullable Cause cause;
 
     /**
      * @param component the name of the controller's service account and role, also the manager in managedFields
@@ -34,6 +37,20 @@ public final class ObjectWriter {
         this.component = component;
         this.caller = UserInfo.controller(component);
         this.failures = new FailureLog(LOG, component);
+        this.cause = null;
+    }
+
+    private ObjectWriter(ObjectWriter writer, @Nullable Cause cause) {
+        this.context = writer.context;
+        this.component = writer.component;
+        this.caller = writer.caller;
+        this.failures = writer.failures;
+        this.cause = cause;
+    }
+
+    /** A writer whose rows record this cause, for {@code troupe why}; null records none. */
+    public ObjectWriter because(@Nullable Cause cause) {
+        return new ObjectWriter(this, cause);
     }
 
     public CompletionStage<WriteResponse> create(ResourceKey key, ObjectNode object) {
@@ -107,7 +124,8 @@ public final class ObjectWriter {
     }
 
     private WriteOptions options() {
-        return WriteOptions.internal(caller, component, context.clock().instant());
+        return WriteOptions.internal(caller, component, context.clock().instant())
+                .because(cause);
     }
 
     /** The ApiException in a failed stage; other exceptions become an internal error. */

@@ -191,6 +191,9 @@ final class ContainerSteps {
                 : ContainerPlace.of(pod, step.container());
         if (!step.message().isEmpty()) {
             events.normal(place, "Killing", step.message());
+            if (pod != null && pod.getMetadata().getDeletionTimestamp() == null) {
+                events.stops().add(step.container(), step.id(), step.message());
+            }
         }
         Container container =
                 pod == null ? null : Pods.container(pod, step.container()).orElse(null);

@@ -13,6 +13,7 @@ public final class PodEvents {
 
     private final EventRecorder recorder;
     private final BackOffEvents backOffs = new BackOffEvents();
+    private final StoppedContainers stops = new StoppedContainers();
     private volatile @Nullable StoredObject pod;
 
     public PodEvents(EventRecorder recorder) {
@@ -22,6 +23,11 @@ public final class PodEvents {
     /** Sets the newest state of the pod, to which later events refer. */
     public void about(StoredObject pod) {
         this.pod = pod;
+    }
+
+    /** Why containers were stopped, for the rows of the status. */
+    StoppedContainers stops() {
+        return stops;
     }
 
     /** Records events for containers that have started to wait; only the worker may call it. */

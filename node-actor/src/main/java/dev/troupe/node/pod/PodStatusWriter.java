@@ -1,10 +1,12 @@
 package dev.troupe.node.pod;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteRequest;
 import java.time.Instant;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -20,11 +22,13 @@ final class PodStatusWriter {
 
     private final PodWorker.Self worker;
     private final ApiPod api;
+    private final StoppedContainers stops;
     private final PodStatusManager manager = new PodStatusManager();
 
-    PodStatusWriter(PodWorker.Self worker, ApiPod api) {
+    PodStatusWriter(PodWorker.Self worker, ApiPod api, StoppedContainers stops) {
         this.worker = worker;
         this.api = api;
+        this.stops = stops;
     }
 
     /** @param ending whether the object will soon be gone */
@@ -40,11 +44,15 @@ final class PodStatusWriter {
             case PodStatusManager.Decision.Write write ->
                 worker.context()
                         .pipeToSelf(
-                                worker.dependencies().objects().write(write.request()),
+                                worker.dependencies().objects().write(caused(write.request(), status)),
                                 (response, failure) -> failure == null
                                         ? new PodWorker.StatusWritten(response.object())
                                         : new PodWorker.StatusWriteFailed(failure));
         }
+    }
+
+    private WriteRequest caused(WriteRequest request, JsonNode status) {
+        return request.with(request.options().because(stops.causeOf(api.status(), status)));
     }
 
     void written(StoredObject object) {

@@ -167,7 +167,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         this.observations = new ObservationLoop(self, tracker, agent);
         this.steps = new StepDispatcher(self, api, observations, tracker, events);
         this.probeRunner = new ProbeRunner(self.context(), self.timers(), self.dependencies(), probes, events);
-        this.statusWriter = new PodStatusWriter(self, api);
+        this.statusWriter = new PodStatusWriter(self, api, events.stops());
         observations.start(fresh);
     }
 

@@ -11,7 +11,10 @@ import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -110,9 +113,13 @@ public final class RemoteObjects implements ObjectClient {
     }
 
     private static String query(WriteOptions options) {
+        Cause cause = RequestOrigin.causeOf(options);
         return "?fieldValidation=Ignore&fieldManager="
                 + URLEncoder.encode(options.fieldManager(), StandardCharsets.UTF_8)
-                + (options.dryRun() ? "&dryRun=All" : "");
+                + (options.dryRun() ? "&dryRun=All" : "")
+                + (cause != null && Reason.STOPPED.is(cause)
+                        ? '&' + Reason.STOPPED_PARAMETER + '=' + URLEncoder.encode(cause.note(), StandardCharsets.UTF_8)
+                        : "");
     }
 
     private static String collection(ResourceKey key) {

@@ -17,6 +17,7 @@ import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.JournalRows;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
@@ -40,6 +41,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
@@ -166,6 +168,11 @@ public final class JournalHistory implements ClusterHistory {
             }
             return snapshot.extent();
         });
+    }
+
+    @Override
+    public <T> T lookUp(Function<JournalRows, T> search) {
+        return reading(snapshot -> search.apply(new SnapshotRows(snapshot)));
     }
 
     @Override

@@ -139,9 +139,6 @@ final class SecretSweep {
             metadata.remove(List.of("annotations", "managedFields"));
         }
         ObjectEvent event = entry.event();
-        return new JournalEntry(
-                entry.type(),
-                new ObjectEvent(event.facts(), null, event.by(), event.verb(), event.at()),
-                StoredObject.of(entry.key(), tree));
+        return new JournalEntry(entry.type(), event.withoutPatch(), StoredObject.of(entry.key(), tree));
     }
 }

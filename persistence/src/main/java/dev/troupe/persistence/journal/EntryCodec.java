@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Timestamps;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * The feed needs the object only and never parses the second line. That of a traced write begins with the field
- * {@code traceparent}.
+ * {@code traceparent}. Readers skip fields of the event that they do not know, as earlier versions do with {@code cause}.
  */
 public final class EntryCodec {
     /** The manifest of rows in this format. */
@@ -137,6 +138,9 @@ public final class EntryCodec {
                 FactCodec.write(fact, out);
             }
             out.writeEndArray();
+            if (event.cause() != null) {
+                writeCause(event.cause(), out);
+            }
             JsonNode patch = event.mergePatch();
             if (patch != null) {
                 out.writeFieldName("patch");
@@ -144,6 +148,24 @@ public final class EntryCodec {
             }
             out.writeEndObject();
         }
+    }
+
+    private static void writeCause(Cause cause, JsonGenerator out) throws IOException {
+        out.writeObjectFieldStart("cause");
+        out.writeStringField("reason", cause.reason());
+        if (cause.revision() != 0) {
+            out.writeNumberField("revision", cause.revision());
+        }
+        if (!cause.note().isEmpty()) {
+            out.writeStringField("note", cause.note());
+        }
+        out.writeEndObject();
+    }
+
+    private static @Nullable Cause readCause(JsonNode json) {
+        return json.isObject()
+                ? new Cause(Json.text(json, "reason"), json.path("revision").asLong(), Json.text(json, "note"))
+                : null;
     }
 
     private static ObjectEvent readEvent(JsonNode json) {
@@ -157,7 +179,8 @@ public final class EntryCodec {
                 patch,
                 new UserInfo(Json.text(json, "user"), groups),
                 Json.text(json, "verb"),
-                Instant.parse(Json.text(json, "at")));
+                Instant.parse(Json.text(json, "at")),
+                readCause(json.path("cause")));
     }
 
     private static int lineEnd(byte[] bytes, int from) {

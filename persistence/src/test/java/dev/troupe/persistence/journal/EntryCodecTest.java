@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,36 @@ class EntryCodecTest {
         assertThat(read.object().key()).isEqualTo(new ResourceKey("secrets", "default", "a"));
         assertThat(read.object().header().uid()).isEqualTo("u1");
         assertThat(EntryCodec.encode(read)).isEqualTo(fixture);
+    }
+
+    /** Earlier versions read the fields that they know by name, so they skip the cause as this one skips a later field. */
+    @Test
+    void aCauseIsOneMoreFieldOfTheEvent() throws IOException {
+        ObjectEvent plain = sample().event();
+        Cause cause = Reason.METRICS.at(1234).noting("two\nlines");
+        JournalEntry caused = new JournalEntry(
+                ChangeType.UPDATED,
+                new ObjectEvent(plain.facts(), plain.mergePatch(), plain.by(), plain.verb(), plain.at(), cause),
+                sample().object());
+        String field = "\"cause\":{\"reason\":\"metrics\",\"revision\":1234,\"note\":\"two\\nlines\"},";
+
+        String row = new String(EntryCodec.encode(caused), StandardCharsets.UTF_8);
+
+        assertThat(row).contains(field);
+        assertThat(row.replace(field, "")).isEqualTo(new String(fixture("entry-v1.txt"), StandardCharsets.UTF_8));
+        assertSame(EntryCodec.decode(row.getBytes(StandardCharsets.UTF_8), "1"), caused);
+        assertSame(
+                EntryCodec.decode(row.replace("\"cause\"", "\"later\"").getBytes(StandardCharsets.UTF_8), "1"),
+                sample());
+    }
+
+    @Test
+    void theNamesOfReasonsStay() {
+        assertThat(Arrays.stream(Reason.values()).map(reason -> reason.at(0).reason()))
+                .contains(
+                        ("unknown more fewer resized template spec work replaces surplus corrects ended limit expired concluded"
+                                        + " schedule overtaken metrics node taint silent owner namespace preempted rebalanced belongs stopped")
+                                .split(" ", -1));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,18 +73,18 @@ final class NamespaceReconciler implements ObjectReconciler {
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(StoredObject namespace) {
-        return namespace.header().terminating() ? empty(namespace) : ensureDefaultAccount();
+        return namespace.header().terminating() ? empty(namespace) : ensureDefaultAccount(namespace);
     }
 
     /** Pods cannot be created without it. */
-    private CompletionStage<ReconcileResult> ensureDefaultAccount() {
+    private CompletionStage<ReconcileResult> ensureDefaultAccount(StoredObject namespace) {
         ResourceKey account = new ResourceKey(Resources.SERVICE_ACCOUNTS, key.name(), DEFAULT_ACCOUNT);
         if (context.feed().find(account).isPresent()) {
             return ReconcileResult.nothing();
         }
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ServiceAccount");
         object.putObject("metadata").put("name", DEFAULT_ACCOUNT).put("namespace", key.name());
-        return ReconcileResult.of(accounts.create(account, object));
+        return ReconcileResult.of(accounts.because(Reason.BELONGS.at(namespace)).create(account, object));
     }
 
     private CompletionStage<ReconcileResult> empty(StoredObject namespace) {
@@ -93,8 +94,8 @@ final class NamespaceReconciler implements ObjectReconciler {
         }
         List<CompletionStage<ReconcileResult>> deletions = content.stream()
                 .filter(object -> !object.header().terminating())
-                .map(object -> ReconcileResult.of(
-                        writer.delete(object.key(), object.header().uid())))
+                .map(object -> ReconcileResult.of(writer.because(Reason.NAMESPACE.at(namespace))
+                        .delete(object.key(), object.header().uid())))
                 .toList();
         return deletions.isEmpty()
                 ? report(namespace, content)

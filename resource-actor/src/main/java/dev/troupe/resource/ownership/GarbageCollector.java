@@ -16,6 +16,8 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
@@ -49,6 +51,8 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     private Map<String, KindDefinition> kindsByOwnerType = Map.of();
     private Collection<KindDefinition> known = List.of();
     private final Dependents dependents = new Dependents();
+    /** The deletion of an owner, for each dependent that it has left. */
+    private final Map<ResourceKey, Cause> orphaned = new HashMap<>();
 
     /** Starts the collector; it first checks all existing objects. */
     public static Behavior<ReconcileLoop.Message> create(Controller.Context parts, Kinds kinds) {
@@ -98,7 +102,11 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
         }
         StoredObject previous = change.previous();
         if (change.type() == Change.Type.DELETED) {
-            dependents.of(object.header().uid()).forEach(left -> queue.accept(left.key()));
+            for (StoredObject left : dependents.of(object.header().uid())) {
+                orphaned.put(left.key(), Reason.OWNER.at(object));
+                queue.accept(left.key());
+            }
+            orphaned.remove(object.key());
             dependents.remove(object.key());
             queueTerminatingOwners(object, queue);
             return;
@@ -150,6 +158,7 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
         }
         List<ObjectHeader.Owner> staying = new ArrayList<>();
         boolean awaited = false;
+        Cause cause = orphaned.getOrDefault(object.key(), Reason.OWNER.at(0));
         for (ObjectHeader.Owner owner : object.header().owners()) {
             StoredObject found = ownerOf(object, owner);
             if (found == null) {
@@ -157,6 +166,7 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
             }
             if (found != object && awaitsDependents(found)) {
                 awaited = true;
+                cause = Reason.OWNER.at(found);
             } else {
                 staying.add(owner);
             }
@@ -169,7 +179,7 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
             }
             String propagation = awaited && !own.isEmpty() ? "Foreground" : "Background";
             return ReconcileResult.of(
-                    writer.delete(object.key(), object.header().uid(), propagation));
+                    writer.because(cause).delete(object.key(), object.header().uid(), propagation));
         }
         return staying.size() < object.header().owners().size()
                 ? patchOwners(object, staying)

@@ -107,7 +107,7 @@ final class JournalEntries {
             WriteOptions options,
             String verb,
             Instant now) {
-        ObjectEvent event = new ObjectEvent(facts, patch, options.caller(), verb, now);
+        ObjectEvent event = new ObjectEvent(facts, patch, options.caller(), verb, now, RequestOrigin.causeOf(options));
         return new Decision.Persist(
                 new JournalEntry(type, event, stored).tracedBy(RequestOrigin.traceOf(options)),
                 new WriteResponse(stored, outcome, List.of()));

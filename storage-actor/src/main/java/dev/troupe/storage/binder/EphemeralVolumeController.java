@@ -14,6 +14,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
 import java.util.ArrayList;
@@ -116,6 +117,6 @@ public final class EphemeralVolumeController implements Reconciler<ResourceKey> 
                 .put("controller", true)
                 .put("blockOwnerDeletion", true);
         claim.set("spec", template.path("spec"));
-        return ReconcileResult.of(writer.create(key, claim));
+        return ReconcileResult.of(writer.because(Reason.BELONGS.at(pod)).create(key, claim));
     }
 }

@@ -13,6 +13,7 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceMetrics;
@@ -86,7 +87,7 @@ final class AutoscalerReconciler implements ObjectReconciler {
                     ScaleTarget.find(kinds, context.feed(), self.key().namespace(), spec.target());
             return observe(self, target)
                     .thenApply(workload -> AutoscalerPlan.decide(spec, status, workload, history, now))
-                    .thenCompose(plan -> scale(target, plan, now))
+                    .thenCompose(plan -> scale(self, target, plan, now))
                     .thenCompose(scaled -> end(self, autoscaler, scaled));
         } catch (ScaleTarget.Missing missing) {
             String why = String.valueOf(missing.getMessage());
@@ -171,12 +172,13 @@ final class AutoscalerReconciler implements ObjectReconciler {
         }
     }
 
-    private CompletionStage<Scaled> scale(ScaleTarget target, AutoscalerPlan plan, Instant now) {
+    private CompletionStage<Scaled> scale(StoredObject self, ScaleTarget target, AutoscalerPlan plan, Instant now) {
         AutoscalerPlan.Change change = plan.change();
         if (change == null) {
             return CompletableFuture.completedFuture(new Scaled(plan, 0));
         }
-        return writer.update(target.key(), "scale", target.scaledTo(change.to()))
+        return writer.because(Reason.METRICS.at(self).noting(change.why()))
+                .update(target.key(), "scale", target.scaledTo(change.to()))
                 .handle((written, refused) -> refused == null
                         ? new Scaled(plan.done(change, now), written.object().revision())
                         : new Scaled(

@@ -10,6 +10,7 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.cronjob.plan.CronJobFacts;
 import dev.troupe.workload.cronjob.plan.CronJobPlan;
@@ -105,7 +106,8 @@ final class CronJobReconciler implements ObjectReconciler {
             return writeStatus(round);
         }
         ResourceKey key = cronJob.jobAt(round.due);
-        return writer.create(key, cronJob.createJob(round.due))
+        return writer.because(Reason.SCHEDULE.at(cronJob.object()).noting(round.due.toString()))
+                .create(key, cronJob.createJob(round.due))
                 .handle((written, refused) -> {
                     if (refused != null) {
                         return refused(cronJob, refused);
@@ -132,23 +134,26 @@ final class CronJobReconciler implements ObjectReconciler {
     }
 
     private CompletionStage<ReconcileResult> delete(CronJobFacts cronJob, OwnJob job) {
-        return writer.delete(job.key(), job.uid()).handle((written, refused) -> {
-            if (refused == null) {
-                report(
-                        cronJob,
-                        new CronJobPlan.Event(
-                                "Normal",
-                                "SuccessfulDelete",
-                                "Deleted job " + job.key().name()));
-                return ReconcileResult.wrote(written);
-            }
-            ApiException refusal = ObjectWriter.refusal(refused);
-            if (ObjectWriter.gone(refusal)) {
-                return ReconcileResult.NOTHING;
-            }
-            report(cronJob, new CronJobPlan.Event("Warning", "FailedDelete", "Deleted job: " + refusal.text()));
-            return ReconcileResult.FAILED;
-        });
+        Reason reason = job.end().isEmpty() ? Reason.OVERTAKEN : Reason.LIMIT;
+        return writer.because(reason.at(cronJob.object()))
+                .delete(job.key(), job.uid())
+                .handle((written, refused) -> {
+                    if (refused == null) {
+                        report(
+                                cronJob,
+                                new CronJobPlan.Event(
+                                        "Normal",
+                                        "SuccessfulDelete",
+                                        "Deleted job " + job.key().name()));
+                        return ReconcileResult.wrote(written);
+                    }
+                    ApiException refusal = ObjectWriter.refusal(refused);
+                    if (ObjectWriter.gone(refusal)) {
+                        return ReconcileResult.NOTHING;
+                    }
+                    report(cronJob, new CronJobPlan.Event("Warning", "FailedDelete", "Deleted job: " + refusal.text()));
+                    return ReconcileResult.FAILED;
+                });
     }
 
     private CompletionStage<ReconcileResult> writeStatus(Round round) {

@@ -10,8 +10,10 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.SlowStart;
+import dev.troupe.workload.daemonset.plan.DaemonCauses;
 import dev.troupe.workload.daemonset.plan.DaemonNodeFields;
 import dev.troupe.workload.daemonset.plan.DaemonPod;
 import dev.troupe.workload.daemonset.plan.DaemonPodFactory;
@@ -34,10 +36,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reconciles one DaemonSet with the nodes, its pods and its revisions. */
 final class DaemonSetReconciler implements ObjectReconciler {
@@ -53,6 +57,7 @@ final class DaemonSetReconciler implements ObjectReconciler {
     private final FailedPods failures = new FailedPods(Duration.ofMinutes(15));
     private final Map<ResourceKey, DaemonNodeFields> nodes = new HashMap<>();
     private final Map<ResourceKey, DaemonPod> pods = new HashMap<>();
+    private final DaemonCauses causes = new DaemonCauses();
 
     DaemonSetReconciler(Controller.Context context, RandomGenerator random) {
         this.context = context;
@@ -84,14 +89,15 @@ final class DaemonSetReconciler implements ObjectReconciler {
                 // Nodes report their status often; only labels and taints matter here.
                 DaemonNodeFields next = deleted ? null : DaemonNodeFields.of(change.object());
                 DaemonNodeFields before = next == null ? nodes.remove(key) : nodes.put(key, next);
-                yield next == null || !next.equals(before);
+                boolean matters = next == null || !next.equals(before);
+                if (matters) {
+                    causes.nodeChanged(key.name(), change.revision());
+                }
+                yield matters;
             }
             case Resources.PODS -> {
-                if (deleted) {
-                    pods.remove(key);
-                } else {
-                    pods.put(key, DaemonPod.of(change.object()));
-                }
+                DaemonPod next = deleted ? null : DaemonPod.of(change.object());
+                causes.podChanged(next == null ? pods.remove(key) : pods.put(key, next), next, change.revision());
                 yield true;
             }
             default -> {
@@ -117,6 +123,7 @@ final class DaemonSetReconciler implements ObjectReconciler {
         Instant now = context.clock().instant();
         failures.begin(hash);
         DaemonSetPlan plan = DaemonSetPlan.decide(set, nodes.values(), pods.values(), hash, failures::notBefore, now);
+        causes.planned(set, plan);
         if (plan.quiet()) {
             return writeStatus(set, plan, hash)
                     .thenCombine(history.truncate(owner, revisions, inUse(owner)), ReconcileResult::and);
@@ -133,18 +140,24 @@ final class DaemonSetReconciler implements ObjectReconciler {
         plan.release()
                 .forEach(pod -> writes.add(
                         ReconcileResult.of(writer.strategic(pod.key(), Owners.release(set.uid(), pod.uid())))));
-        plan.delete().forEach(pod -> writes.add(delete(set, pod, now)));
-        writes.add(SlowStart.each(plan.create(), node -> create(set, node, hash)));
+        for (PodSummary pod : plan.delete()) {
+            Cause cause = causes.ofDeletion(set, Objects.requireNonNull(pods.get(pod.key())), hash);
+            writes.add(delete(set, pod, cause, now));
+        }
+        Map<String, Cause> missing = causes.ofCreations(set, plan);
+        writes.add(SlowStart.each(plan.create(), node -> create(set, node, hash, missing.get(node))));
         return ReconcileResult.all(writes)
                 .thenCompose(done -> (done.failed() ? writeStatus(set, plan, hash) : ReconcileResult.nothing())
                         .thenApply(done::and));
     }
 
-    private CompletionStage<ReconcileResult> create(DaemonSetFacts set, String node, String hash) {
+    private CompletionStage<ReconcileResult> create(
+            DaemonSetFacts set, String node, String hash, @Nullable Cause cause) {
         String namespace = set.object().key().namespace();
         String name = PodFactory.generateName(set.name() + "-", random);
         ObjectNode pod = DaemonPodFactory.pod(set, name, node, hash);
-        return writer.create(new ResourceKey(Resources.PODS, namespace, name), pod)
+        return writer.because(cause)
+                .create(new ResourceKey(Resources.PODS, namespace, name), pod)
                 .handle((written, refused) -> {
                     if (refused == null) {
                         record(set, "Normal", "SuccessfulCreate", "Created pod: " + name);
@@ -159,7 +172,7 @@ final class DaemonSetReconciler implements ObjectReconciler {
                 });
     }
 
-    private CompletionStage<ReconcileResult> delete(DaemonSetFacts set, PodSummary pod, Instant now) {
+    private CompletionStage<ReconcileResult> delete(DaemonSetFacts set, PodSummary pod, Cause cause, Instant now) {
         String name = pod.key().name();
         if (pod.finished()) {
             boolean failed = pod.phase().equals("Failed");
@@ -175,7 +188,7 @@ final class DaemonSetReconciler implements ObjectReconciler {
                         "Found succeeded daemon pod " + where + ", will try to delete it");
             }
         }
-        return writer.delete(pod.key(), pod.uid()).handle((written, refused) -> {
+        return writer.because(cause).delete(pod.key(), pod.uid()).handle((written, refused) -> {
             if (refused == null) {
                 record(set, "Normal", "SuccessfulDelete", "Deleted pod: " + name);
                 return ReconcileResult.wrote(written);

@@ -13,9 +13,12 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.workload.deployment.plan.DeploymentAction;
+import dev.troupe.workload.deployment.plan.DeploymentCauses;
 import dev.troupe.workload.deployment.plan.DeploymentFacts;
 import dev.troupe.workload.deployment.plan.DeploymentPlan;
 import dev.troupe.workload.deployment.plan.DeploymentRevisions;
@@ -43,6 +46,7 @@ final class DeploymentReconciler implements ObjectReconciler {
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final Map<ResourceKey, ReplicaSetFacts> sets = new HashMap<>();
+    private final DeploymentCauses causes = new DeploymentCauses();
     private boolean recreate;
 
     DeploymentReconciler(Controller.Context context) {
@@ -76,9 +80,10 @@ final class DeploymentReconciler implements ObjectReconciler {
             return recreate && change.type() == Change.Type.DELETED;
         }
         if (change.type() == Change.Type.DELETED) {
-            sets.remove(key);
+            causes.changed(key, sets.remove(key), null, change.revision());
         } else {
-            sets.put(key, ReplicaSetFacts.of(change.object()));
+            ReplicaSetFacts set = ReplicaSetFacts.of(change.object());
+            causes.changed(key, sets.put(key, set), set, change.revision());
         }
         return true;
     }
@@ -88,17 +93,19 @@ final class DeploymentReconciler implements ObjectReconciler {
         DeploymentFacts deployment = DeploymentFacts.of(self);
         recreate = deployment.recreate();
         DeploymentPlan plan = DeploymentPlan.decide(deployment, sets.values(), () -> oldPodsRun(deployment));
+        causes.planned(deployment, plan);
         if (plan.steps().isEmpty() || DeploymentStatus.beginsAnew(deployment, plan)) {
             return writeStatus(deployment, plan);
         }
         CompletionStage<ReconcileResult> all = CompletableFuture.completedFuture(ReconcileResult.NOTHING);
         for (DeploymentAction step : plan.steps()) {
-            all = all.thenCombine(take(deployment, step), ReconcileResult::and);
+            all = all.thenCombine(take(deployment, plan, step), ReconcileResult::and);
         }
         return all;
     }
 
-    private CompletionStage<ReconcileResult> take(DeploymentFacts deployment, DeploymentAction step) {
+    private CompletionStage<ReconcileResult> take(
+            DeploymentFacts deployment, DeploymentPlan plan, DeploymentAction step) {
         return switch (step) {
             case DeploymentAction.Adopt(ReplicaSetFacts set) -> {
                 ObjectNode reference = Owners.controllerReference("apps/v1", "Deployment", deployment.object());
@@ -109,9 +116,11 @@ final class DeploymentReconciler implements ObjectReconciler {
             case DeploymentAction.Create create -> create(deployment, create);
             case DeploymentAction.Amend amend ->
                 ReconcileResult.of(writer.merge(amend.set().key(), ReplicaSetFactory.amending(amend)));
-            case DeploymentAction.Scale scale -> scale(deployment, scale);
+            case DeploymentAction.Scale scale ->
+                scale(deployment, scale, causes.ofScaling(deployment, plan, scale.set()));
             case DeploymentAction.Remove(ReplicaSetFacts set) ->
-                ReconcileResult.of(writer.delete(set.key(), set.uid()));
+                ReconcileResult.of(
+                        writer.because(Reason.LIMIT.at(deployment.object())).delete(set.key(), set.uid()));
             case DeploymentAction.Note(String revision) -> {
                 ObjectNode patch = Json.object();
                 ObjectNode metadata = patch.putObject("metadata").put("uid", deployment.uid());
@@ -122,9 +131,11 @@ final class DeploymentReconciler implements ObjectReconciler {
         };
     }
 
-    private CompletionStage<ReconcileResult> scale(DeploymentFacts deployment, DeploymentAction.Scale step) {
+    private CompletionStage<ReconcileResult> scale(
+            DeploymentFacts deployment, DeploymentAction.Scale step, Cause cause) {
         ReplicaSetFacts set = step.set();
-        return writer.merge(set.key(), ReplicaSetFactory.scaling(deployment, step))
+        return writer.because(cause)
+                .merge(set.key(), ReplicaSetFactory.scaling(deployment, step))
                 .handle((written, refused) -> {
                     if (refused != null) {
                         return ReconcileResult.refused(refused);
@@ -143,7 +154,8 @@ final class DeploymentReconciler implements ObjectReconciler {
         String name = ObjectMetaView.of(set).name();
         ResourceKey key = new ResourceKey(
                 Resources.REPLICA_SETS, deployment.object().key().namespace(), name);
-        return writer.create(key, set)
+        return writer.because(causes.ofCreation(deployment))
+                .create(key, set)
                 .handle((written, refused) -> refused == null
                         ? created(deployment, step, written)
                         : notCreated(deployment, key, ObjectWriter.refusal(refused)))

@@ -9,6 +9,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.workload.job.plan.JobFacts;
 import dev.troupe.workload.job.plan.JobPod;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, deletes and claims the pods of a Job. */
@@ -45,12 +47,13 @@ final class JobPodWriter {
         this.random = random;
     }
 
-    CompletionStage<Done> apply(JobFacts job, PodChanges changes) {
+    /** @param missing one cause for each pod to create */
+    CompletionStage<Done> apply(JobFacts job, PodChanges changes, List<Cause> missing, Cause surplus) {
         List<CompletionStage<Done>> writes = new ArrayList<>();
-        changes.discard().forEach(pod -> writes.add(discard(job, pod)));
-        changes.fail().forEach(pod -> writes.add(delete(job, pod)));
+        changes.discard().forEach(pod -> writes.add(discard(job, pod, surplus)));
+        changes.fail().forEach(pod -> writes.add(delete(job, pod, surplus)));
         if (!changes.create().isEmpty()) {
-            writes.add(create(job, new JobPodFactory(job, random), changes.create(), 1));
+            writes.add(create(job, new JobPodFactory(job, random), changes.create(), missing, 1));
         }
         return all(writes);
     }
@@ -64,15 +67,15 @@ final class JobPodWriter {
     }
 
     /** First removes the finalizer, so that the pod is not counted as failed. */
-    private CompletionStage<Done> discard(JobFacts job, JobPod pod) {
+    private CompletionStage<Done> discard(JobFacts job, JobPod pod, Cause cause) {
         return untrack(List.of(pod))
                 .thenCompose(untracked -> untracked.failed()
                         ? CompletableFuture.completedFuture(new Done(untracked, Changed.NOTHING))
-                        : delete(job, pod));
+                        : delete(job, pod, cause));
     }
 
-    private CompletionStage<Done> delete(JobFacts job, JobPod pod) {
-        return writer.delete(pod.key(), pod.uid()).handle((written, refused) -> {
+    private CompletionStage<Done> delete(JobFacts job, JobPod pod, Cause cause) {
+        return writer.because(cause).delete(pod.key(), pod.uid()).handle((written, refused) -> {
             int ready = pod.summary().ready() ? 1 : 0;
             if (refused == null) {
                 event(
@@ -96,19 +99,23 @@ final class JobPodWriter {
      * Creates pods in batches of doubling size, so that a persistent error does not cause hundreds of refusals. Stops
      * after the first batch with a failure.
      */
-    private CompletionStage<Done> create(JobFacts job, JobPodFactory factory, List<NewPod> pods, int batch) {
+    private CompletionStage<Done> create(
+            JobFacts job, JobPodFactory factory, List<NewPod> pods, List<Cause> causes, int batch) {
         List<NewPod> now = pods.subList(0, Math.min(batch, pods.size()));
         List<NewPod> rest = pods.subList(now.size(), pods.size());
-        return all(now.stream().map(next -> create(job, factory.create(next))).toList())
+        return all(IntStream.range(0, now.size())
+                        .mapToObj(i -> create(job, factory.create(now.get(i)), causes.get(i)))
+                        .toList())
                 .thenCompose(done -> rest.isEmpty() || done.result().failed()
                         ? CompletableFuture.completedFuture(done)
-                        : create(job, factory, rest, batch * 2).thenApply(done::and));
+                        : create(job, factory, rest, causes.subList(now.size(), causes.size()), batch * 2)
+                                .thenApply(done::and));
     }
 
-    private CompletionStage<Done> create(JobFacts job, ObjectNode pod) {
+    private CompletionStage<Done> create(JobFacts job, ObjectNode pod, Cause cause) {
         String name = ObjectMetaView.of(pod).name();
         ResourceKey key = new ResourceKey(Resources.PODS, job.key().namespace(), name);
-        return writer.create(key, pod).handle((written, refused) -> {
+        return writer.because(cause).create(key, pod).handle((written, refused) -> {
             if (refused == null) {
                 event(job, "Normal", "SuccessfulCreate", "Created pod: " + name);
                 return new Done(ReconcileResult.wrote(written), new Changed(1, 0, 0, 0));

@@ -12,8 +12,10 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.DurationLimits;
+import dev.troupe.workload.job.plan.JobCauses;
 import dev.troupe.workload.job.plan.JobFacts;
 import dev.troupe.workload.job.plan.JobPlan;
 import dev.troupe.workload.job.plan.JobPod;
@@ -43,6 +45,7 @@ final class JobReconciler implements ObjectReconciler {
 
     private final List<JobPod> ended = new ArrayList<>();
     private final RetryDelay delay = new RetryDelay();
+    private final JobCauses causes = new JobCauses();
 
     JobReconciler(Controller.Context context, RandomGenerator random) {
         this.context = context;
@@ -74,6 +77,7 @@ final class JobReconciler implements ObjectReconciler {
         }
         boolean owned = !pod.summary().controllerUid().isEmpty();
         JobPod before = pod.settled() && owned ? pods.remove(key) : pods.put(key, pod);
+        causes.changed(before, pod, change.revision());
         return !pod.equals(before) && !(before == null && pod.settled() && owned);
     }
 
@@ -109,7 +113,7 @@ final class JobReconciler implements ObjectReconciler {
         JobPlan plan = JobPlan.decide(job, own, delay, context.clock().instant());
         ReconcileResult later = ReconcileResult.again(plan.again());
         return podWriter
-                .apply(job, plan.changes())
+                .apply(job, plan.changes(), causes.ofCreations(job, plan), JobCauses.ofDeletions(job, plan))
                 .thenCompose(done -> writeStatus(job, plan, done.changed()).thenApply(done.result()::and))
                 .thenApply(later::and);
     }
@@ -155,6 +159,7 @@ final class JobReconciler implements ObjectReconciler {
         Duration left = Duration.between(context.clock().instant(), end.plusSeconds(seconds));
         return left.isPositive()
                 ? CompletableFuture.completedFuture(ReconcileResult.again(left))
-                : ReconcileResult.of(writer.delete(job.key(), job.uid(), "Foreground"));
+                : ReconcileResult.of(
+                        writer.because(Reason.EXPIRED.at(job.object())).delete(job.key(), job.uid(), "Foreground"));
     }
 }

@@ -11,12 +11,14 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.WriteResult;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodFactory;
 import dev.troupe.workload.plan.PodSummary;
 import dev.troupe.workload.plan.StatusPatch;
+import dev.troupe.workload.replicaset.plan.ReplicaCauses;
 import dev.troupe.workload.replicaset.plan.ReplicaSetFacts;
 import dev.troupe.workload.replicaset.plan.ReplicaSetPlan;
 import dev.troupe.workload.replicaset.plan.ReplicaSetStatus;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +43,7 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     private final RandomGenerator random;
     private final ObjectWriter writer;
     private final Map<ResourceKey, PodSummary> pods = new HashMap<>();
+    private final ReplicaCauses causes = new ReplicaCauses();
 
     ReplicaSetReconciler(Controller.Context context, ReplicatedKind kind, RandomGenerator random) {
         this.context = context;
@@ -64,9 +68,9 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     public boolean changed(Change change) {
         PodSummary pod = PodSummary.of(change.object());
         if (change.type() == Change.Type.DELETED) {
-            pods.remove(pod.key());
+            causes.changed(pods.remove(pod.key()), null, change.revision());
         } else {
-            pods.put(pod.key(), pod);
+            causes.changed(pods.put(pod.key(), pod), pod, change.revision());
         }
         return true;
     }
@@ -76,15 +80,17 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         ReplicaSetFacts set = ReplicaSetFacts.of(self);
         Instant now = context.clock().instant();
         ReplicaSetPlan plan = ReplicaSetPlan.decide(set, pods.values(), () -> podsOnNode(set), now);
+        causes.planned(set, plan);
         if (plan.quiet()) {
             return writeStatus(set, plan, null);
         }
         List<CompletionStage<WriteResult>> writes = new ArrayList<>();
         plan.adopt().forEach(pod -> writes.add(adopt(set, pod)));
         plan.release().forEach(pod -> writes.add(release(set, pod)));
-        plan.delete().forEach(pod -> writes.add(delete(set, pod)));
+        Iterator<Cause> surplus = causes.ofDeletions(plan).iterator();
+        plan.delete().forEach(pod -> writes.add(delete(set, pod, surplus.next())));
         return WriteResult.all(writes)
-                .thenCombine(create(set, plan.create(), 1), WriteResult::and)
+                .thenCombine(create(set, causes.ofCreations(plan), 1), WriteResult::and)
                 .thenCompose(done -> done.failure() == null
                         ? CompletableFuture.completedFuture(done.round())
                         : writeStatus(set, plan, done.failure()).thenApply(done.round()::and));
@@ -121,8 +127,8 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         return writer.strategic(pod.key(), Owners.release(set.uid(), pod.uid())).handle(WriteResult::unlessGone);
     }
 
-    private CompletionStage<WriteResult> delete(ReplicaSetFacts set, PodSummary pod) {
-        return writer.delete(pod.key(), pod.uid()).handle((written, refused) -> {
+    private CompletionStage<WriteResult> delete(ReplicaSetFacts set, PodSummary pod, Cause cause) {
+        return writer.because(cause).delete(pod.key(), pod.uid()).handle((written, refused) -> {
             if (refused == null) {
                 normal(set, "SuccessfulDelete", "Deleted pod: " + pod.key().name());
                 return WriteResult.wrote(written);
@@ -140,28 +146,30 @@ final class ReplicaSetReconciler implements ObjectReconciler {
      * Creates pods in batches of doubling size, so that a persistent error does not cause hundreds of refusals. Stops
      * after the first batch with a failure.
      */
-    private CompletionStage<WriteResult> create(ReplicaSetFacts set, int missing, int batch) {
-        if (missing == 0) {
+    private CompletionStage<WriteResult> create(ReplicaSetFacts set, List<Cause> missing, int batch) {
+        if (missing.isEmpty()) {
             return CompletableFuture.completedFuture(WriteResult.NOTHING);
         }
-        int now = Math.min(missing, batch);
+        int now = Math.min(missing.size(), batch);
         List<CompletionStage<WriteResult>> writes = new ArrayList<>(now);
         for (int i = 0; i < now; i++) {
-            writes.add(createOne(set));
+            writes.add(createOne(set, missing.get(i)));
         }
         return WriteResult.all(writes)
                 .thenCompose(done -> done.failure() != null || done.round().failed()
                         ? CompletableFuture.completedFuture(done)
-                        : create(set, missing - now, batch * 2).thenApply(done::and));
+                        : create(set, missing.subList(now, missing.size()), batch * 2)
+                                .thenApply(done::and));
     }
 
-    private CompletionStage<WriteResult> createOne(ReplicaSetFacts set) {
+    private CompletionStage<WriteResult> createOne(ReplicaSetFacts set, Cause cause) {
         String prefix = set.name() + "-";
         String namespace = set.key().namespace();
         String name = PodFactory.generateName(prefix, random);
         ObjectNode owner = kind.reference(set);
         ObjectNode pod = PodFactory.pod(set.template(), namespace, name, prefix, owner);
-        return writer.create(new ResourceKey(Resources.PODS, namespace, name), pod)
+        return writer.because(cause)
+                .create(new ResourceKey(Resources.PODS, namespace, name), pod)
                 .handle((written, refused) -> {
                     if (refused == null) {
                         normal(set, "SuccessfulCreate", "Created pod: " + name);

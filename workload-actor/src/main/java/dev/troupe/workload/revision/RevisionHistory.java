@@ -11,6 +11,7 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.Templates;
@@ -88,7 +89,8 @@ public final class RevisionHistory {
                 Resources.CONTROLLER_REVISIONS,
                 owner.object().key().namespace(),
                 ObjectMetaView.of(revision).name());
-        return writer.create(key, revision)
+        return writer.because(Reason.TEMPLATE.at(owner.object()))
+                .create(key, revision)
                 .handle((written, refused) -> {
                     if (refused == null) {
                         return CompletableFuture.completedFuture(ReconcileResult.wrote(written));
@@ -124,7 +126,8 @@ public final class RevisionHistory {
     public CompletionStage<ReconcileResult> truncate(RevisionOwner owner, RevisionPlan plan, Set<String> inUse) {
         List<CompletionStage<ReconcileResult>> deletions = new ArrayList<>();
         for (Revision revision : plan.surplus(owner, inUse)) {
-            deletions.add(ReconcileResult.of(writer.delete(revision.key(), revision.uid())));
+            deletions.add(ReconcileResult.of(
+                    writer.because(Reason.LIMIT.at(owner.object())).delete(revision.key(), revision.uid())));
         }
         return ReconcileResult.all(deletions);
     }

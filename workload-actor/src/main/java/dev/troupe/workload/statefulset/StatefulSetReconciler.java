@@ -20,6 +20,8 @@ import dev.troupe.workload.revision.plan.Revision;
 import dev.troupe.workload.revision.plan.RevisionOwner;
 import dev.troupe.workload.revision.plan.RevisionPlan;
 import dev.troupe.workload.statefulset.plan.ClaimFacts;
+import dev.troupe.workload.statefulset.plan.StatefulAction;
+import dev.troupe.workload.statefulset.plan.StatefulCauses;
 import dev.troupe.workload.statefulset.plan.StatefulPod;
 import dev.troupe.workload.statefulset.plan.StatefulSetFacts;
 import dev.troupe.workload.statefulset.plan.StatefulSetPlan;
@@ -49,6 +51,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
     private final FailedPods failures = new FailedPods(Duration.ofMinutes(1));
     private final Map<ResourceKey, StatefulPod> pods = new HashMap<>();
     private final Map<ResourceKey, ClaimFacts> claims = new HashMap<>();
+    private final StatefulCauses causes = new StatefulCauses();
 
     /** If a restart loses a name, its pod may get the old revision once more, and is replaced again. */
     private final Set<String> abandoned = new HashSet<>();
@@ -95,9 +98,10 @@ final class StatefulSetReconciler implements ObjectReconciler {
                     abandoned.remove(changed.name());
                 }
                 if (deleted) {
-                    pods.remove(changed);
+                    causes.changed(pods.remove(changed), null, change.revision());
                 } else {
-                    pods.put(changed, StatefulPod.of(change.object(), key.name()));
+                    StatefulPod pod = StatefulPod.of(change.object(), key.name());
+                    causes.changed(pods.put(changed, pod), pod, change.revision());
                 }
                 yield true;
             }
@@ -116,6 +120,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
     @Override
     public CompletionStage<ReconcileResult> reconcile(StoredObject self) {
         StatefulSetFacts set = StatefulSetFacts.of(self);
+        causes.planned(set);
         RevisionOwner owner = set.revisionOwner();
         RevisionPlan known = history.plan(owner);
         Revision update = known.current();
@@ -138,7 +143,11 @@ final class StatefulSetReconciler implements ObjectReconciler {
         plan.failed().forEach(pod -> failures.replaced(pod.key().name(), now));
         abandoned.addAll(plan.abandoned());
         StatefulWrites writes = new StatefulWrites(context, writer, set, claims, stopAfter);
-        return SlowStart.each(plan.actions(), writes::perform)
+        // Later batches run on other threads.
+        List<Map.Entry<StatefulAction, StatefulWrites>> caused = plan.actions().stream()
+                .map(action -> Map.entry(action, writes.because(causes.of(set, plan, action))))
+                .toList();
+        return SlowStart.each(caused, each -> each.getValue().perform(each.getKey()))
                 .thenCompose(done -> (done.failed() ? writeStatus(set, plan, revisions) : ReconcileResult.nothing())
                         .thenApply(done::and));
     }

@@ -9,6 +9,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodSummary;
@@ -43,6 +44,11 @@ final class StatefulWrites {
         this.set = set;
         this.stopAfter = stopAfter;
         this.claims = Map.copyOf(claims);
+    }
+
+    /** The same writes with a cause. */
+    StatefulWrites because(@Nullable Cause cause) {
+        return new StatefulWrites(context, writer.because(cause), set, claims, stopAfter);
     }
 
     CompletionStage<ReconcileResult> perform(StatefulAction action) {

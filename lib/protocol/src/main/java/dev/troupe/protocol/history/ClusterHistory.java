@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -48,6 +49,9 @@ public interface ClusterHistory {
 
     /** Returns the selected events in revision order. */
     void story(RevisionRange span, Consumer<JournalEntry> each);
+
+    /** Lets a reader look up single rows, until it returns. */
+    <T> T lookUp(Function<JournalRows, T> reader);
 
     /**
      * Returns the events of some objects, one object after the other, each from a revision back to its oldest row.

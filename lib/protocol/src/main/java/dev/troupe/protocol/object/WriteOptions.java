@@ -2,6 +2,7 @@ package dev.troupe.protocol.object;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.api.FieldValidation;
+import dev.troupe.protocol.journal.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,13 @@ public record WriteOptions(
                         renewal,
                         request,
                         alias);
+    }
+
+    /** The same options for a write whose row records this cause. */
+    public WriteOptions because(@Nullable Cause cause) {
+        return cause == null
+                ? this
+                : causedBy(new RequestOrigin(RequestOrigin.idOf(this), RequestOrigin.traceOf(this), cause));
     }
 
     /** The same options for a request through another API group than the kind's own. */
