@@ -17,6 +17,8 @@ import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.monitoring.RequestMetrics;
 import dev.troupe.apiserver.monitoring.RequestTraces;
 import dev.troupe.apiserver.page.WebPage;
+import dev.troupe.apiserver.past.PastApi;
+import dev.troupe.apiserver.past.PastPath;
 import dev.troupe.apiserver.request.RequestTimeout;
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.apiserver.resource.ServedResource;
@@ -70,6 +72,7 @@ final class ApiHandler {
     private final Aggregator aggregator;
     private final RemoteGroups remoteGroups;
     private final HistoryHandler history;
+    private final PastApi pastApi;
     private final JoinEndpoint joins;
     private final NodeGateway gateway;
     private final Executor workers;
@@ -88,6 +91,7 @@ final class ApiHandler {
             Aggregator aggregator,
             RemoteGroups remoteGroups,
             HistoryHandler history,
+            PastApi pastApi,
             JoinEndpoint joins,
             NodeGateway gateway,
             Executor workers,
@@ -104,6 +108,7 @@ final class ApiHandler {
         this.aggregator = aggregator;
         this.remoteGroups = remoteGroups;
         this.history = history;
+        this.pastApi = pastApi;
         this.joins = joins;
         this.gateway = gateway;
         this.workers = workers;
@@ -136,14 +141,17 @@ final class ApiHandler {
             throw ApiException.badRequest("the request has no path");
         }
         HttpMethod method = UpgradablePosts.method(request);
-        RequestInfo info = RequestInfo.of(method, path, requestContext.query());
-        metrics.follow(requestContext, info, method);
+        // Rights, flow schemas and audit policies are about the resource, whether it is read now or in the past.
+        PastPath past = PastPath.of(path);
+        RequestInfo info = RequestInfo.of(method, past == null ? path : past.rest(), requestContext.query());
+        // The past is slower, and must not count in the latencies of its resource.
+        metrics.follow(requestContext, past == null || info.mayLast() ? info : past.request(), method);
         if (auditor != null) {
             requestContext.follow(auditor.follow(requestContext, info.selecting(requestContext.query())));
         }
         authenticate(requestContext, user -> {
             RequestTraces.follow(requestContext, info, method, user);
-            requestContext.audit().received(user, () -> serve(requestContext, info, method, user));
+            requestContext.audit().received(user, () -> serve(requestContext, info, method, user, past));
         });
     }
 
@@ -173,7 +181,12 @@ final class ApiHandler {
     }
 
     /** @param user the authenticated one */
-    private void serve(RequestContext requestContext, RequestInfo info, HttpMethod method, UserInfo user) {
+    private void serve(
+            RequestContext requestContext,
+            RequestInfo info,
+            HttpMethod method,
+            UserInfo user,
+            @Nullable PastPath past) {
         HttpServerRequest request = requestContext.request();
         UserInfo caller = requestContext
                 .audit()
@@ -182,7 +195,38 @@ final class ApiHandler {
             connections.known(request.connection());
         }
         RequestTimeout.check(info, requestContext.query());
-        flows.enter(requestContext, info, caller, () -> serveInTurn(requestContext, info, method, caller));
+        if (past == null) {
+            flows.enter(requestContext, info, caller, () -> serveInTurn(requestContext, info, method, caller));
+        } else {
+            // An impersonation that is constrained to some resources does not extend to their past.
+            impersonation.caller(user, request.headers(), past.request(), requestContext.query());
+            flows.enter(requestContext, info, caller, () -> servePast(requestContext, past, info, method, caller));
+        }
+    }
+
+    private void servePast(
+            RequestContext requestContext, PastPath past, RequestInfo info, HttpMethod method, UserInfo caller) {
+        Query query = requestContext.query();
+        RequestInfo asked = info.selecting(query);
+        requestContext
+                .audit()
+                .authorized(() -> authorizer
+                        .refusal(caller, past.request(), query)
+                        .or(() -> authorizer.refusal(caller, asked, query)));
+        authorizer.check(caller, past.request(), query);
+        if (PastApi.isAboutTheCaller(info)) {
+            serveInTurn(requestContext, info, method, caller);
+            return;
+        }
+        PastApi.requireReading(info, past);
+        authorizer.check(caller, asked, query);
+        pastApi.serve(
+                past,
+                info,
+                caller,
+                requestContext,
+                flows,
+                resource -> apiRequest(requestContext, info, resource, caller, new byte[0]));
     }
 
     private void serveInTurn(RequestContext requestContext, RequestInfo info, HttpMethod method, UserInfo caller) {

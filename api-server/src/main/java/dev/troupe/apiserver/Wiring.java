@@ -25,6 +25,9 @@ import dev.troupe.apiserver.history.HistoryRoute;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.node.NodeClients;
+import dev.troupe.apiserver.past.Catalogs;
+import dev.troupe.apiserver.past.MomentRoute;
+import dev.troupe.apiserver.past.PastApi;
 import dev.troupe.apiserver.policy.PolicyTrialRoute;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.proxy.ProxyVerb;
@@ -91,6 +94,7 @@ final class Wiring {
     private final ResourceMetrics metrics;
     private final Aggregator aggregator;
     private final HistoryHandler history;
+    private final PastApi past;
     private final RemoteGroups remoteGroups = new RemoteGroups();
 
     Wiring(
@@ -136,6 +140,7 @@ final class Wiring {
                 ports.feed(), ports.leases(), ports.admission(), settings.port(), settings.watchQueueEvents(), workers);
         this.aggregator = new Aggregator(vertx, ports.feed(), resources, ports.cipher(), settings.nativeTls());
         this.history = history(workers);
+        this.past = past(reviews, address);
         addObjects();
         addSubresources();
         NodeClients clients = new NodeClients(vertx, ports.link(), ports.clock());
@@ -163,9 +168,9 @@ final class Wiring {
     }
 
     private HistoryHandler history(Executor workers) {
-        HistoryParts parts =
-                new HistoryParts(ports.history(), authorizer, ports.feed(), ports.kinds(), ports.clock(), workers);
+        HistoryParts parts = historyParts(workers);
         Map<String, HistoryRoute> routes = new HashMap<>();
+        routes.put("get at", new MomentRoute(parts));
         routes.put("get blame", new BlameRoute(parts));
         routes.put("get why", new WhyRoute(parts));
         routes.put("post policy-trial", new PolicyTrialRoute(parts));
@@ -173,13 +178,38 @@ final class Wiring {
         return new HistoryHandler(parts, routes);
     }
 
+    private PastApi past(List<Review> reviews, String address) {
+        List<KindDefinition> ofCaller = reviews.stream()
+                .map(Review::kind)
+                .filter(kind -> PastApi.ABOUT_THE_CALLER.contains(kind.resource()))
+                .toList();
+        Catalogs catalogs = new Catalogs(
+                ports.history(),
+                kinds -> new ResourceRegistry(
+                        kinds, ofCaller, List.of(), ports.hooks().conversions(), ports.feed()),
+                served -> new NonResourceRoutes(
+                        new HealthHandler(ports.checks()),
+                        served,
+                        OpenApiDocuments.builtIn(),
+                        address,
+                        ports.issuer(),
+                        (_, document) -> document));
+        return new PastApi(historyParts(dependencies.workers()), catalogs, dependencies, watches());
+    }
+
+    private HistoryParts historyParts(Executor workers) {
+        return new HistoryParts(ports.history(), authorizer, ports.feed(), ports.kinds(), ports.clock(), workers);
+    }
+
+    private WatchSettings watches() {
+        return new WatchSettings(settings.bookmarkSeconds(), settings.minWatchSeconds(), settings.watchQueueEvents());
+    }
+
     private void addObjects() {
         ListVerb lists = new ListVerb(dependencies);
-        WatchSettings watches =
-                new WatchSettings(settings.bookmarkSeconds(), settings.minWatchSeconds(), settings.watchQueueEvents());
         verbs.put("", "get", new GetVerb(dependencies))
                 .put("", "list", lists)
-                .put("", "watch", new WatchVerb(dependencies, watches))
+                .put("", "watch", new WatchVerb(dependencies, watches()))
                 .put("", "create", new CreateVerb(dependencies))
                 .put("", "update", new UpdateVerb(dependencies, authorizer))
                 .put("", "patch", new PatchVerb(dependencies, authorizer))
@@ -247,6 +277,7 @@ final class Wiring {
                 aggregator,
                 remoteGroups,
                 history,
+                past,
                 new JoinEndpoint(ports.admission(), dependencies.workers()),
                 gateway,
                 dependencies.workers(),

@@ -1,6 +1,8 @@
 package dev.troupe.apiserver;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
@@ -19,12 +21,14 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A history that the test defines. */
 public final class FakeHistory implements ClusterHistory {
@@ -64,6 +68,26 @@ public final class FakeHistory implements ClusterHistory {
             throw ApiException.expired("history before revision 3 has been compacted");
         }
         states.getOrDefault(revision, objects).forEach(each);
+    }
+
+    @Override
+    public void collection(
+            long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each) {
+        FeedFilter keys = new FeedFilter(place.resource(), place.namespace(), place.name(), null, _ -> true);
+        List<StoredObject> all = new ArrayList<>();
+        state(revision, all::add);
+        all.sort(Comparator.comparing(StoredObject::key));
+        for (StoredObject object : all) {
+            if (keys.test(object) && wanted.test(object.key()) && !each.test(object)) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public Instant timeOf(long revision) {
+        state(revision, _ -> {});
+        return begins().plusSeconds(revision);
     }
 
     @Override

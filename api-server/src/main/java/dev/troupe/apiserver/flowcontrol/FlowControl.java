@@ -123,6 +123,17 @@ public final class FlowControl {
                 RequestTimeout.mostWait(info, requestContext.query()).toMillis());
     }
 
+    /**
+     * Returns the seats of a request that goes on to wait elsewhere, so that others need not wait with it. The memory of its
+     * response is still counted.
+     *
+     * @param left is called once, when the request is over
+     */
+    public void vacate(RequestContext requestContext, Runnable left) {
+        requestContext.turn().over();
+        requestContext.take(limits.begin(() -> {}, left));
+    }
+
     private static ApiException refusal(PriorityLevel level) {
         return Turn.busy(level.retryAfter().refused());
     }
@@ -140,7 +151,9 @@ public final class FlowControl {
 
     private void leave(RequestContext requestContext, RequestInfo info, PriorityLevel level, SeatRequest request) {
         level.queues().leave(request);
-        if (info.verb().equals("list") && requestContext.request().response().getStatusCode() == OK) {
+        if (info.verb().equals("list")
+                && requestContext.request().response().headWritten()
+                && requestContext.request().response().getStatusCode() == OK) {
             costs.learn(
                     info,
                     requestContext.query(),

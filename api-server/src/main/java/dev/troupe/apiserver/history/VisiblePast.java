@@ -55,6 +55,14 @@ public final class VisiblePast {
         }
     }
 
+    /** As {@link #listing(ObjectSelection)}, for the objects of one namespace. */
+    public void listingIn(String namespace) {
+        if (!administrator) {
+            feed.find(ResourceKey.clusterScoped(Resources.NAMESPACES, namespace))
+                    .ifPresent(this::findCreation);
+        }
+    }
+
     /** As {@link #listing}, for a request that names an object. For this, {@code get} is enough. */
     public void naming(ResourceKey key) {
         verbs = List.of("get", "list");

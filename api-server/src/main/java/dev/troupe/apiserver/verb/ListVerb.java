@@ -160,7 +160,7 @@ public final class ListVerb implements AnsweringVerb {
         return selection.rest().apply(matching);
     }
 
-    private static Page page(Found listing, ListParameters parameters, Selection selection) {
+    static Page page(Found listing, ListParameters parameters, Selection selection) {
         int size = listing.objects().size();
         if (parameters.limit() == 0 || size <= parameters.limit()) {
             return new Page(listing.revision(), listing.objects(), "", null);

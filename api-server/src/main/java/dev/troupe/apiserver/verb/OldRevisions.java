@@ -46,6 +46,17 @@ public final class OldRevisions {
         this.started = feed.head();
     }
 
+    private OldRevisions(Authorizer authorizer, InstantSource clock) {
+        this.authorizer = authorizer;
+        this.clock = clock;
+        this.started = 0;
+    }
+
+    /** Allows every revision, for a feed that shows only what the caller may see. */
+    public static OldRevisions unlimited(Authorizer authorizer, InstantSource clock) {
+        return new OldRevisions(authorizer, clock);
+    }
+
     private synchronized void namespaceChanged(Change change) {
         String name = change.object().key().name();
         String uid = change.object().header().uid();

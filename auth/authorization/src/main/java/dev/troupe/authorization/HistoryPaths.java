@@ -8,6 +8,9 @@ public final class HistoryPaths {
     /** With which they all begin. */
     public static final String PREFIX = "/troupe/";
 
+    /** Finds a moment. Below it and a revision is the API as it was. */
+    public static final String AT = PREFIX + "at";
+
     private static final Set<String> FILTERED = Set.of(
             "get replay",
             "get events",
@@ -20,6 +23,11 @@ public final class HistoryPaths {
 
     private HistoryPaths() {}
 
+    private static boolean isPastApi(RequestInfo info) {
+        return info.verb().equals("get")
+                && (info.path().equals(AT) || info.path().startsWith(AT + '/'));
+    }
+
     /** Whether a path is one of them. */
     public static boolean covers(String path) {
         return path.startsWith(PREFIX);
@@ -30,7 +38,8 @@ public final class HistoryPaths {
      * journal.
      */
     static boolean isFiltered(RequestInfo info) {
-        return covers(info.path())
-                && FILTERED.contains(info.verb() + ' ' + info.path().substring(PREFIX.length()));
+        return isPastApi(info)
+                || (covers(info.path())
+                        && FILTERED.contains(info.verb() + ' ' + info.path().substring(PREFIX.length())));
     }
 }

@@ -12,6 +12,7 @@ import dev.troupe.persistence.journal.EntryCodec;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
@@ -32,6 +33,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -50,6 +51,9 @@ import java.util.zip.CRC32C;
 public final class JournalHistory implements ClusterHistory {
     /** The maximum number of concurrent readers. Each uses its own database connection. */
     private static final int READERS = 4;
+
+    private static final int WAITING_READERS = 128;
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
 
     private static final int RETRY_AFTER_SECONDS = 1;
 
@@ -63,7 +67,8 @@ public final class JournalHistory implements ClusterHistory {
     private final JournalFeed feed;
     private final HistorySettings settings;
     private final Compactor compactor;
-    private final Semaphore readers = new Semaphore(READERS);
+    private final Readers readers = new Readers(READERS, WAITING_READERS, LONGEST_WAIT);
+    private final KnownLifetimes lifetimes = new KnownLifetimes();
     private volatile Replicas replicas = Replicas.NONE;
 
     /**
@@ -136,6 +141,28 @@ public final class JournalHistory implements ClusterHistory {
             });
             return snapshot.extent();
         });
+    }
+
+    @Override
+    public void collection(
+            long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each) {
+        reading(snapshot -> {
+            requireState(snapshot, revision);
+            new CollectionAt(snapshot, revision, lifetimes).read(place, wanted, each);
+            return snapshot.extent();
+        });
+    }
+
+    @Override
+    public Instant timeOf(long revision) {
+        return reading(snapshot -> {
+            requireState(snapshot, revision);
+            return index(snapshot).timeOf(revision);
+        });
+    }
+
+    private static void requireState(Snapshot snapshot, long revision) throws SQLException {
+        index(snapshot).requireState(revisionAt(snapshot, new PointInTime.Revision(revision)));
     }
 
     @Override
@@ -305,16 +332,13 @@ public final class JournalHistory implements ClusterHistory {
 
     private <T> T reading(Reading<T> reading) {
         replicas.catchUp();
-        if (!readers.tryAcquire()) {
-            throw ApiException.tooManyRequests(
-                    "only " + READERS + " clients can read history at the same time", RETRY_AFTER_SECONDS);
-        }
+        readers.enter();
         try (Snapshot snapshot = reader.snapshot()) {
             return reading.run(snapshot);
         } catch (SQLException e) {
             throw unavailable(e);
         } finally {
-            readers.release();
+            readers.leave();
         }
     }
 

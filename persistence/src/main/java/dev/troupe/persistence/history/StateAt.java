@@ -54,8 +54,12 @@ final class StateAt {
         resources.forEach(resource -> prefixes.add(resource + '/'));
     }
 
+    static boolean hasNamesInGroups(Snapshot snapshot) throws SQLException {
+        return snapshot.number(IS_GROUPED) == 1;
+    }
+
     void read(Consumer<Row> each) throws SQLException {
-        if (!prefixes.isEmpty() && snapshot.number(IS_GROUPED) == 1) {
+        if (!prefixes.isEmpty() && hasNamesInGroups(snapshot)) {
             for (String prefix : prefixes) {
                 read(prefix, prefix, each);
             }

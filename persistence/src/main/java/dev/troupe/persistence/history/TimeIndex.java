@@ -65,7 +65,12 @@ final class TimeIndex {
 
     /** The time of the first state that is available. */
     Instant begins() throws SQLException {
-        return Instant.ofEpochMilli(journal.number(WRITTEN_AT_OR_BEFORE, first()));
+        return timeOf(first());
+    }
+
+    /** When the state at a revision came about. */
+    Instant timeOf(long revision) throws SQLException {
+        return Instant.ofEpochMilli(journal.number(WRITTEN_AT_OR_BEFORE, revision));
     }
 
     private long first() throws SQLException {

@@ -38,6 +38,14 @@ public final class CustomKinds {
         return kinds;
     }
 
+    /** The kinds of a cluster that has these definitions. */
+    public static Kinds of(List<StoredObject> definitions) {
+        CustomKinds view = new CustomKinds(Kinds.ofCluster());
+        definitions.forEach(view::put);
+        view.publish();
+        return view.kinds;
+    }
+
     private void changed(Change change) {
         if (change.type() == Change.Type.DELETED) {
             custom.remove(change.object().key().name());

@@ -1,6 +1,7 @@
 package dev.troupe.protocol.history;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
@@ -46,6 +47,19 @@ public interface ClusterHistory {
      * @param resources as in keys: {@code pods}, {@code deployments.apps}; empty for all
      */
     void state(long revision, Set<String> resources, Consumer<StoredObject> each);
+
+    /**
+     * Returns the objects of one resource as of a revision, in the order of their keys. For a namespace or a name, it reads
+     * nothing of the others.
+     *
+     * @param place only its resource, namespace and name count. The namespace of a cluster-scoped kind is empty
+     * @param wanted decides before an object is read
+     * @param each returns whether it wants more
+     */
+    void collection(long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each);
+
+    /** When the state at a revision came about. */
+    Instant timeOf(long revision);
 
     /** Returns the selected events in revision order. */
     void story(RevisionRange span, Consumer<JournalEntry> each);

@@ -1,0 +1,158 @@
+package dev.troupe.persistence.history;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.persistence.journal.Parts;
+import dev.troupe.persistence.journal.Snapshot;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the names of a collection that may have had an object at a revision. The journal keeps every name that was ever
+ * used, and most names of pods and events are those of deleted objects. There are three ways around them:
+ *
+ * <ol>
+ *   <li>For a recent revision: the names of today, and those that were written since.
+ *   <li>Otherwise a walk along the primary key, over the names of the collection.
+ *   <li>After a long walk: its {@link Lifetimes}, which answer for every revision before it.
+ * </ol>
+ */
+final class NamesAt {
+    /** A walk over so many names takes a few milliseconds. */
+    static final int FEW_NAMES = 500;
+
+    /** To read so many rows takes a few tenths of a second. */
+    static final long RECENT_ROWS = 200_000;
+
+    private static final long ROWS_A_QUERY = 20_000;
+    private static final int NAMES_A_QUERY = 2_000;
+    private static final Duration LONGEST_WALK = Duration.ofSeconds(45);
+
+    private static final String LIVE = "SELECT persistence_id FROM live_object WHERE starts_with(persistence_id, ?)";
+
+    /** A name that begins with its first row after the revision had no object before. */
+    private static final String WRITTEN = """
+        SELECT persistence_id FROM (
+          SELECT persistence_id, sequence_number FROM event_journal WHERE ordering > ? AND ordering <= ? OFFSET 0) written
+         WHERE starts_with(persistence_id, ?) GROUP BY persistence_id HAVING min(sequence_number) > 1""";
+
+    /** The next names, with the revisions of their first and last rows. */
+    private static final String WALK = """
+        WITH RECURSIVE names(name, first, place) AS (
+          (SELECT persistence_id, ordering, 1 FROM event_journal WHERE persistence_id > ?
+            ORDER BY persistence_id, sequence_number LIMIT 1)
+          UNION ALL
+          SELECT next.*, place + 1 FROM names, LATERAL (
+            SELECT persistence_id, ordering FROM event_journal WHERE persistence_id > name
+             ORDER BY persistence_id, sequence_number LIMIT 1) next
+           WHERE starts_with(name, ?) AND place < ?)
+        SELECT name, first, CASE WHEN starts_with(name, ?) THEN
+                 (SELECT ordering FROM event_journal WHERE persistence_id = name ORDER BY sequence_number DESC LIMIT 1) END
+          FROM names ORDER BY place""";
+
+    private static final String NAMED = "SELECT persistence_id FROM event_journal WHERE ordering = ANY(?)";
+
+    private final Snapshot snapshot;
+    private final long revision;
+    private final String prefix;
+    private final KnownLifetimes known;
+    private final long recentRows;
+    private final Lifetimes.Builder lifetimes = new Lifetimes.Builder();
+    private final Set<String> found = new HashSet<>();
+    private String last = "";
+    private long walked;
+
+    /**
+     * @param prefix how the names of the collection begin: {@code pods/default/}
+     * @param recentRows a revision is recent if at most so many rows follow it
+     */
+    NamesAt(Snapshot snapshot, long revision, String prefix, KnownLifetimes known, long recentRows) {
+        this.snapshot = snapshot;
+        this.revision = revision;
+        this.prefix = prefix;
+        this.known = known;
+        this.recentRows = recentRows;
+    }
+
+    /**
+     * All names that had an object, and perhaps a few others.
+     *
+     * @throws ApiException 504 if the collection has had too many names
+     */
+    Set<String> find() throws SQLException {
+        Lifetimes remembered = known.find(prefix);
+        if (remembered != null && revision <= remembered.head()) {
+            addNames(remembered.at(revision));
+            return found;
+        }
+        Set<String> live = new HashSet<>();
+        snapshot.read(LIVE, List.of(prefix), row -> live.add(row.getString(1)));
+        // In the order of a language, the names of a collection do not follow each other.
+        String range = StateAt.hasNamesInGroups(snapshot) ? prefix : "";
+        last = range;
+        if (walk(range, live, FEW_NAMES) < FEW_NAMES) {
+            return found;
+        }
+        if (snapshot.extent().head() - revision <= recentRows) {
+            found.addAll(live);
+            addWritten();
+        } else {
+            walkToTheEnd(range, live);
+        }
+        return found;
+    }
+
+    private void addNames(long[] rows) throws SQLException {
+        for (int from = 0; from < rows.length; from += NAMES_A_QUERY) {
+            long[] part = Arrays.copyOfRange(rows, from, Math.min(rows.length, from + NAMES_A_QUERY));
+            snapshot.read(NAMED, List.of(part), row -> found.add(row.getString(1)));
+        }
+    }
+
+    private void addWritten() throws SQLException {
+        for (long after = revision; after < snapshot.extent().head(); after += ROWS_A_QUERY) {
+            snapshot.read(WRITTEN, List.of(after, after + ROWS_A_QUERY, prefix), row -> found.add(row.getString(1)));
+        }
+    }
+
+    private void walkToTheEnd(String range, Set<String> live) throws SQLException {
+        long begin = System.nanoTime();
+        Parts.read(limit -> {
+            if (System.nanoTime() - begin > LONGEST_WALK.toNanos()) {
+                throw ApiException.timeout(
+                        "the history of " + prefix + " has more than " + walked + " names, too many to search in "
+                                + LONGEST_WALK.toSeconds() + " s; ask for one namespace, one name or a later moment",
+                        0);
+            }
+            return walk(range, live, limit);
+        });
+        if (walked > 0 && walked <= known.mostNames()) {
+            known.keep(prefix, lifetimes.build(snapshot.extent().head()));
+        }
+    }
+
+    /** Reads the next names of the range, and returns their number. */
+    private int walk(String range, Set<String> live, int limit) throws SQLException {
+        int[] inRange = {0};
+        snapshot.read(WALK, List.of(last, range, limit, prefix), row -> {
+            last = row.getString(1);
+            inRange[0] += last.startsWith(range) ? 1 : 0;
+            if (last.startsWith(prefix)) {
+                add(last, row.getLong(2), row.getLong(3), live.contains(last));
+            }
+        });
+        return inRange[0];
+    }
+
+    private void add(String name, long firstRow, long lastRow, boolean exists) {
+        if (++walked <= known.mostNames()) {
+            lifetimes.add(firstRow, lastRow, exists);
+        }
+        if (firstRow <= revision && (exists || lastRow > revision)) {
+            found.add(name);
+        }
+    }
+}
