@@ -220,6 +220,9 @@ public sealed class Main implements Runnable {
         if (kubectl != null) {
             kubectl.setStopAtPositional(true); // all arguments from the first one on are kubectl's
         }
+        if (subcommands.equals(List.of(AtCommand.class))) {
+            commands.setExpandAtFiles(false); // @FILE is an argument of the command that it runs
+        }
         return commands.setUnmatchedOptionsArePositionalParams(false)
                 .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
     }

@@ -42,6 +42,7 @@ final class ClientAlone {
                 .isEqualTo(machine.name());
         assertThat(troupe("history -n default")).contains("namespaces/default: created");
         assertThat(troupe("replay -o yaml")).contains("kube-system");
+        assertThat(troupe("at 0s -- sh -c 'cat $KUBECONFIG'")).contains("/troupe/at/");
         assertThat(troupe("backup copy")).contains(HOME + "/copy: ");
         assertThat(troupe("token create --print-join-command")).contains("troupe join ");
         assertThat(troupe("user add ann")).contains("ann");

@@ -1,6 +1,7 @@
 package dev.troupe.pki;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.codec.YamlDocuments;
@@ -26,6 +27,9 @@ public final class KubeconfigContext {
     private final Entry cluster;
     private final Entry user;
 
+    /** The names of both, and the namespace. */
+    private final JsonNode context;
+
     /** @param file the one that contains it; relative paths begin beside it */
     private record Entry(Path file, JsonNode fields) {
         String text(String field) {
@@ -37,7 +41,8 @@ public final class KubeconfigContext {
         }
     }
 
-    private KubeconfigContext(Entry cluster, Entry user) {
+    private KubeconfigContext(Entry cluster, Entry user, JsonNode context) {
+        this.context = context;
         this.cluster = cluster;
         this.user = user;
     }
@@ -55,7 +60,8 @@ public final class KubeconfigContext {
     private static KubeconfigContext first(Entry config) {
         return new KubeconfigContext(
                 new Entry(config.file(), config.fields().at("/clusters/0/cluster")),
-                new Entry(config.file(), config.fields().at("/users/0/user")));
+                new Entry(config.file(), config.fields().at("/users/0/user")),
+                config.fields().at("/contexts/0/context"));
     }
 
     /** Those of {@code current-context}, as kubectl takes them. */
@@ -86,7 +92,9 @@ public final class KubeconfigContext {
         }
         Entry context = named(configs, "context", chosen);
         return new KubeconfigContext(
-                named(configs, "cluster", context.text("cluster")), named(configs, "user", context.text("user")));
+                named(configs, "cluster", context.text("cluster")),
+                named(configs, "user", context.text("user")),
+                context.fields());
     }
 
     private static JsonNode parse(Path file, byte[] content) {
@@ -117,6 +125,46 @@ public final class KubeconfigContext {
             throw new IllegalArgumentException("there is no server");
         }
         return URI.create(server);
+    }
+
+    /** The cluster's name in the kubeconfig. */
+    public String clusterName() {
+        String name = Json.text(context, "cluster");
+        return name.isEmpty() ? "troupe" : name;
+    }
+
+    /**
+     * A kubeconfig with only this context, for another URL of its cluster. It works in any folder.
+     *
+     * @param name for its cluster, user and context
+     */
+    public ObjectNode standalone(String name, String server) {
+        ObjectNode config = Json.object().put("apiVersion", "v1").put("kind", "Config");
+        ObjectNode clusterFields = withAbsolutePaths(cluster).put("server", server);
+        config.putArray("clusters").addObject().put("name", name).set("cluster", clusterFields);
+        config.putArray("users").addObject().put("name", name).set("user", withAbsolutePaths(user));
+        ObjectNode own =
+                config.putArray("contexts").addObject().put("name", name).putObject("context");
+        own.put("cluster", name).put("user", name);
+        if (context.hasNonNull("namespace")) {
+            own.put("namespace", Json.text(context, "namespace"));
+        }
+        return config.put("current-context", name);
+    }
+
+    private static ObjectNode withAbsolutePaths(Entry entry) {
+        ObjectNode fields = entry.fields() instanceof ObjectNode object ? object.deepCopy() : Json.object();
+        for (String field : List.of("certificate-authority", CERTIFICATE, KEY, "tokenFile")) {
+            if (!entry.text(field).isEmpty()) {
+                fields.put(field, entry.sibling(entry.text(field)).toString());
+            }
+        }
+        // A command without a slash is searched in PATH.
+        if (fields.get("exec") instanceof ObjectNode exec
+                && Json.text(exec, "command").contains("/")) {
+            exec.put("command", entry.sibling(Json.text(exec, "command")).toString());
+        }
+        return fields;
     }
 
     /** The certificates of the cluster's CAs. */

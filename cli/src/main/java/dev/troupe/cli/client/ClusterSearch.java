@@ -42,6 +42,11 @@ public record ClusterSearch(
             return context.file().toAbsolutePath().normalize();
         }
 
+        /** The cluster and the user. */
+        public KubeconfigContext context() {
+            return context;
+        }
+
         /** The user's certificate, if the kubeconfig has one. */
         public Optional<X509Certificate> certificate() throws IOException {
             return context.hasCertificate()

@@ -1,7 +1,100 @@
 package dev.troupe.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.cli.client.ClientArchive;
+import dev.troupe.cli.client.ClusterSearch;
+import dev.troupe.cli.history.HistoryClient;
+import dev.troupe.cli.history.Moment;
+import dev.troupe.cli.history.PastKubeconfig;
+import dev.troupe.cli.history.PastProgram;
+import dev.troupe.kubectl.KubectlProgram;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code troupe at}. */
-@Command(name = "at", hidden = true)
-public final class AtCommand {}
+@Command(
+        name = "at",
+        description = {
+            "Runs kubectl, helm, k9s or any other tool against the cluster as it was: troupe at 10m -- kubectl get pods",
+            "Without a command, prints a kubeconfig for that moment. The past is read-only, and today's rights apply."
+        },
+        footer = {"", Moment.HELP})
+public final class AtCommand implements Callable<Integer> {
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "-o", paramLabel = "FORMAT", description = "The format of the kubeconfig: yaml or json.")
+    private String format = "";
+
+    @Parameters(
+            paramLabel = "MOMENT [-- COMMAND]",
+            arity = "1..*",
+            hideParamSyntax = true,
+            description = "The moment, and after -- the command with its arguments.")
+    private List<String> words = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        List<String> typed = spec.commandLine().getParseResult().expandedArgs();
+        int end = words.size() - (typed.contains("--") ? typed.size() - typed.indexOf("--") - 1 : 0);
+        List<String> command = new ArrayList<>(words.subList(end, words.size()));
+        checkFormat(command);
+        Moment moment = moment(words.subList(0, end), command.isEmpty());
+
+        ClusterSearch.Found found = cluster.search(new LayoutOptions().layout()).find();
+        JsonNode past;
+        try (HistoryClient client = new HistoryClient(found.credentials())) {
+            past = client.document("GET", "at", Map.of("at", moment.value()));
+        }
+        long revision = past.path("revision").asLong();
+        boolean numbered = moment.value().chars().allMatch(Character::isDigit);
+        System.err.println(moment.understood(revision) + (numbered ? ", written at " + Json.text(past, "time") : ""));
+
+        PastKubeconfig kubeconfig = new PastKubeconfig(found.context(), past);
+        if (command.isEmpty()) {
+            System.out.print(format.equals("json") ? kubeconfig.json() : kubeconfig.yaml());
+            return 0;
+        }
+        if (command.getFirst().equals("kubectl") && !ClientArchive.isRunning()) {
+            command.set(0, KubectlProgram.find().toString());
+        }
+        return PastProgram.run(command, kubeconfig.yaml(), revision);
+    }
+
+    private void checkFormat(List<String> command) {
+        if (!List.of("", "yaml", "json").contains(format)) {
+            throw new IllegalArgumentException("-o " + format + ": must be yaml or json; a command and its options"
+                    + " come after --, as in troupe at 10m -- kubectl get pods -o wide");
+        }
+        if (!format.isEmpty() && !command.isEmpty()) {
+            throw new IllegalArgumentException("-o is the format of the kubeconfig; a command's options come after --");
+        }
+    }
+
+    /** A moment can have several words, so only {@code --} tells where a command begins. */
+    private static Moment moment(List<String> words, boolean noCommand) {
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException("the moment is missing: troupe at MOMENT -- COMMAND");
+        }
+        try {
+            return Moment.parse(String.join(" ", words));
+        } catch (IllegalArgumentException e) {
+            throw noCommand && words.size() > 1
+                    ? new IllegalArgumentException(e.getMessage() + "; a command comes after --", e)
+                    : e;
+        }
+    }
+}

@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.cli.history.PastProgram;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +26,18 @@ public final class KubectlCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path kubeconfig = where.directory().kubeconfig();
-        if (!Files.exists(kubeconfig)) {
+        // Under troupe at, KUBECONFIG leads to the past.
+        boolean past = System.getenv(PastProgram.REVISION) != null && !where.isGiven();
+        if (!past && !Files.exists(kubeconfig)) {
             throw new IllegalStateException("no cluster in " + where.directory().root() + "; run troupe up first");
         }
         List<String> command = new ArrayList<>();
         command.add(KubectlProgram.find().toString());
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("KUBECONFIG", kubeconfig.toString());
+        if (!past) {
+            builder.environment().put("KUBECONFIG", kubeconfig.toString());
+        }
         return builder.start().waitFor();
     }
 }

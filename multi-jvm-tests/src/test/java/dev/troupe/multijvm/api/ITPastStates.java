@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.kubectl.KubectlProgram;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
@@ -68,6 +69,24 @@ class ITPastStates {
         assertThat(troupe.run("history", "-n", namespace)).contains("namespaces/" + namespace + ": created");
         assertThat(troupe.attempt("diff", "2001-01-01").err())
                 .startsWith("troupe: history begins at revision 1, which was written at 20");
+    }
+
+    @Test
+    void kubectlSeesThePast(ClusterUnderTest cluster) throws IOException, InterruptedException {
+        String then = write(workspace, workspace.api(), "seen", "then");
+        workspace.api().delete(workspace.path("configmaps/seen"));
+        String kubectl = KubectlProgram.find() + " -n " + namespace;
+        String script = kubectl + " get cm seen -o jsonpath={.data.k}; " + kubectl + " delete cm seen;"
+                + " echo \" $KUBECONFIG\"; exit 7";
+
+        CommandLineOfTroupe.Said said =
+                troupe.attempt("at", "--dir", cluster.directory().toString(), then, "--", "sh", "-c", script);
+
+        assertThat(said.exitCode()).as(said.err()).isEqualTo(7);
+        assertThat(said.err()).contains("revision " + then, "the past is read-only");
+        assertThat(said.out()).startsWith("then /");
+        assertThat(Path.of(said.out().substring("then ".length()).strip()).getParent())
+                .doesNotExist();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.troupe.multijvm.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.Workspace;
@@ -228,9 +229,13 @@ class ITPublishedTools {
         assertThat(text("shop")).isEqualTo("{\"text\":\"one\"} {\"color\":\"one\"}");
         assertThat(kubectl.run("get", "job", "shop-before-1", "-o", "jsonpath={.status.succeeded}"))
                 .isEqualTo("1");
+        String past = kubectl.run("config", "view", "-o", "jsonpath={.clusters[0].cluster.server}")
+                + Json.text(Json.read(kubectl.run("get", "--raw", "/troupe/at?at=0s")), "path");
         helm.run("test", "shop", "--timeout=2m");
         helm.run("upgrade", "shop", chart.toString(), "--set", "text=two", "--wait", "--timeout=2m");
         assertThat(text("shop")).isEqualTo("{\"text\":\"two\"} {\"color\":\"two\"}");
+        assertThat(helm.json("list", "--kube-apiserver", past).findValuesAsText("revision"))
+                .containsExactly("1");
         assertThat(helm.attempt("", "test", "shop", "--timeout=2m").exitCode())
                 .as("the test expects the first text")
                 .isNotZero();

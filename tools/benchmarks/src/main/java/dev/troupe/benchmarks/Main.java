@@ -27,6 +27,7 @@ import picocli.CommandLine.Command;
             VolumesBenchmark.class,
             ServicesBenchmark.class,
             DnsBenchmark.class,
+            PastBenchmark.class,
             CompactionBenchmark.class,
             SoakBenchmark.class,
             ChaosBenchmark.class,

@@ -43,6 +43,7 @@ public final class BenchCluster implements AutoCloseable {
     private final LocalCluster cluster;
     private final boolean ours;
     private final int nodes;
+    private String runtime = "containerd";
 
     private BenchCluster(ClusterDirectory directory, boolean ours, int nodes) {
         this.directory = directory;
@@ -77,6 +78,15 @@ public final class BenchCluster implements AutoCloseable {
         return made;
     }
 
+    /** Creates a cluster of one node whose pods are simulated. */
+    public static BenchCluster openSimulated() throws IOException {
+        BenchCluster made = new BenchCluster(freshDirectory(), true, 1);
+        System.err.println("bench: starting an isolated cluster in " + made.directory.root());
+        made.runtime = "simulated";
+        made.up();
+        return made;
+    }
+
     /** Starts the nodes that do not run, and returns when all nodes are Ready. */
     public void up() {
         upWith(LocalNetwork.USUAL.vtep());
@@ -84,7 +94,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** As {@link #up()}; the started nodes use this VTEP. */
     public void upWith(String vtep) {
-        cluster.up(new LocalCluster.Spec(nodes, "embedded", "containerd", true).by(vtep));
+        cluster.up(new LocalCluster.Spec(nodes, "embedded", runtime, true).by(vtep));
     }
 
     /**

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.apiserver.past;
+
+import org.jspecify.annotations.NullMarked;
