@@ -104,7 +104,7 @@ class HistoryTest {
         assertThat(line).isEqualTo(Json.read("""
                 {"revision":5,"at":"2026-11-25T15:00:00Z","user":"ann","groups":["staff"],"verb":"patch",
                  "type":"UPDATED","resource":"pods","namespace":"default","name":"web","uid":"",
-                 "facts":["bound to node-1"],"patch":{"spec":{"nodeName":"node-1"}}}"""));
+                 "facts":["bound to node-1"],"patch":{"spec":{"nodeName":"node-1"}},"origin":"person"}"""));
         assertThat(server.history.asked)
                 .containsExactly(new RevisionRange(3, 8, new ResourceKey("pods", "default", "web")));
     }
@@ -164,12 +164,14 @@ class HistoryTest {
                 .containsExactly(
                         Json.read("{\"head\":10,\"compacted\":3,\"from\":4,\"to\":8}"),
                         Json.read("""
-                        {"change":"removed","resource":"configmaps","namespace":"a","name":"gone","before":2}"""),
+                        {"change":"removed","resource":"configmaps","namespace":"a","name":"gone","before":2,
+                         "origin":"unknown","people":[]}"""),
                         Json.read("""
-                        {"change":"added","resource":"configmaps","namespace":"a","name":"new","after":8}"""),
+                        {"change":"added","resource":"configmaps","namespace":"a","name":"new","after":8,
+                         "origin":"unknown","people":[]}"""),
                         Json.read("""
                         {"change":"changed","resource":"configmaps","namespace":"a","name":"set","before":3,"after":6,
-                         "fields":[{"path":"data.k","before":"1","after":"2"}]}"""));
+                         "fields":[{"path":"data.k","before":"1","after":"2"}],"origin":"unknown","people":[]}"""));
         assertThat(lines(server.get("/troupe/diff?from=4&to=8"))).hasSize(5);
         assertThat(lines(server.get("/troupe/diff?from=4&to=8&kind=deploy,events")))
                 .extracting(line -> line.path("name").asText())
@@ -204,6 +206,77 @@ class HistoryTest {
                 .extracting(line -> line.path("name").asText())
                 .containsExactly("", "a");
         assertThat(lines(server.get("/troupe/events"))).hasSize(3);
+    }
+
+    private static List<String> told(String path, String field) throws Exception {
+        return lines(server.get(path)).stream()
+                .skip(1)
+                .map(line -> line.at(field).asText())
+                .toList();
+    }
+
+    @Test
+    void statesAndChangesAreSelected() throws Exception {
+        WrittenHistory past = new WrittenHistory(server.history);
+        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: %s, namespace: a, labels: {app: %s}}, spec: {%s}}";
+        past.write("ann", "pods", pod.formatted("p", "web", ""));
+        past.write("ann", "pods", pod.formatted("q", "db", "nodeName: n1"));
+        past.write(UserInfo.SCHEDULER.user(), "pods", pod.formatted("p", "web", "nodeName: n2"));
+        past.write("system:serviceaccount:kube-system:ci", "pods", pod.formatted("p", "old", "nodeName: n2"));
+        past.write("system:node:n2", "pods", pod.formatted("p", "old", "nodeName: n2, hostname: h"));
+
+        assertThat(told("/troupe/replay?at=6&labelSelector=app%3Dweb", "/metadata/name"))
+                .containsExactly("p");
+        assertThat(told("/troupe/replay?kind=po&fieldSelector=spec.nodeName%3Dn1", "/metadata/name"))
+                .containsExactly("q");
+        assertThat(told("/troupe/events?labelSelector=app%3Dweb", "/revision")).containsExactly("4", "6", "7");
+        assertThat(told("/troupe/events?fieldSelector=metadata.name%3Dp", "/origin"))
+                .containsExactly("person", "controller", "person", "node");
+        assertThat(told("/troupe/events?people=true", "/revision")).containsExactly("4", "5", "7");
+        assertThat(server.get("/troupe/events?fieldSelector=spec.nodeName%3Dn1").body())
+                .contains("other fields need a kind");
+        assertThat(server.get("/troupe/replay?labelSelector=a%20b").statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void aDifferenceSaysWhatPeopleChanged() throws Exception {
+        WrittenHistory past = new WrittenHistory(server.history);
+        String map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: a}, data: {k: %s, l: %s}}";
+        past.existed("configmaps", map.formatted("both", "a", "a"));
+        past.existed("configmaps", map.formatted("collected", "a", "a"));
+        past.existed("configmaps", map.formatted("deleted", "a", "a"));
+        past.write("ann", "configmaps", map.formatted("both", "b", "a"));
+        past.write(WrittenHistory.CONTROLLER, "configmaps", map.formatted("both", "b", "b"));
+        past.delete(WrittenHistory.CONTROLLER, past.write("ann", "configmaps", map.formatted("collected", "b", "a")));
+        past.delete("bob", new ResourceKey("configmaps", "a", "deleted"));
+        past.write(WrittenHistory.CONTROLLER, "configmaps", map.formatted("made", "a", "a"));
+
+        assertThat(told("/troupe/diff?from=3", "/origin"))
+                .containsExactly("person", "controller", "person", "controller");
+        assertThat(told("/troupe/diff?from=10&to=3", "/people/0")).containsExactly("ann", "", "bob", "");
+        assertThat(told("/troupe/diff?from=3&people=true", "/name")).containsExactly("both", "deleted");
+        assertThat(lines(server.get("/troupe/diff?from=3&people=true")).get(1).findValuesAsText("path"))
+                .containsExactly("data.k");
+    }
+
+    @Test
+    void blameShowsAnObjectAtAMoment() throws Exception {
+        WrittenHistory past = new WrittenHistory(server.history);
+        String widget = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}, size: %d}";
+        past.write("ann", "widgets.example.com", widget.formatted(1));
+        past.write("bob", "widgets.example.com", widget.formatted(2));
+
+        assertThat(lines(server.get("/troupe/blame?object=widgets.example.com/w"))
+                        .getLast())
+                .isEqualTo(Json.read("""
+                        {"revision":5,"at":"1970-01-01T00:00:05Z","user":"bob","origin":"person","path":"size",
+                         "text":"size: 2","before":1,"value":2}"""));
+        assertThat(told("/troupe/blame?object=widgets.example.com/w&at=4", "/user"))
+                .containsOnly("ann");
+        assertThat(server.get("/troupe/blame?object=widgets.example.com/w&at=3").statusCode())
+                .isEqualTo(404);
+        assertThat(server.get("/troupe/blame").statusCode()).isEqualTo(400);
     }
 
     @Test

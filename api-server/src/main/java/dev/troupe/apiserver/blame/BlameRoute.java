@@ -1,18 +1,88 @@
 package dev.troupe.apiserver.blame;
 
+import static dev.troupe.apiserver.history.JsonLines.line;
+
 import dev.troupe.api.ApiException;
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.apiserver.history.HistoryParts;
 import dev.troupe.apiserver.history.HistoryRoute;
+import dev.troupe.apiserver.history.ResourceArgument;
+import dev.troupe.apiserver.history.VisiblePast;
+import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.object.UserInfo;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** Says who set each field of an object. */
+/** Says who set each field of an object: a line about the object, and then one for each line of its YAML. */
 public final class BlameRoute implements HistoryRoute {
-    public BlameRoute(HistoryParts parts) {}
+    private static final int NOT_FOUND = 404;
+
+    private final HistoryParts parts;
+
+    public BlameRoute(HistoryParts parts) {
+        this.parts = parts;
+    }
 
     @Override
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
-        throw ApiException.noSuchPath();
+        parts.lines(requestContext, out -> answer(requestContext.query(), caller, out));
+    }
+
+    private void answer(Query query, UserInfo caller, OutputStream out) {
+        String namespace = query.has("namespace") ? query.text("namespace") : "default";
+        List<ResourceKey> keys = ResourceArgument.parse(query.text("object"), namespace, parts.kinds());
+        VisiblePast visible = parts.visibleTo(caller);
+        keys.forEach(visible::naming);
+        List<ResourceKey> allowed = keys.stream()
+                .filter(key -> visible.shows(key, parts.feed().head()))
+                .toList();
+        ResourceKey named = keys.getFirst();
+        if (allowed.isEmpty()) {
+            throw ApiException.forbidden(named, "User \"" + caller.user() + "\" cannot get its history" + in(named));
+        }
+        JournalRange extent = parts.history().extent();
+        long revision = query.has("at") ? parts.history().revisionAt(parts.moment(query, "at")) : extent.head();
+        Blame blame = allowed.stream()
+                .map(key -> search(key, revision, visible))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseThrow(() -> notFound(named, query.has("at") ? " up to revision " + revision : ""));
+        line(out, blame.head().put("revision", revision).put("compacted", extent.compacted()));
+        blame.lines(each -> line(out, each));
+    }
+
+    private Optional<Blame> search(ResourceKey key, long revision, VisiblePast visible) {
+        KindDefinition kind = parts.kinds().find(key.resource());
+        AtomicReference<@Nullable Blame> found = new AtomicReference<>();
+        parts.history().storiesBackwards(List.of(key), revision, entry -> {
+            if (!visible.shows(entry)) {
+                return false;
+            }
+            Blame blame = found.get();
+            if (blame == null) {
+                found.set(new Blame(
+                        entry, kind == null ? null : ObjectFormats.of(kind).schema()));
+                return true;
+            }
+            return blame.take(entry);
+        });
+        return Optional.ofNullable(found.get());
+    }
+
+    private static ApiException notFound(ResourceKey key, String when) {
+        String message = "there is no history of " + key.resource() + " \"" + key.name() + '"' + in(key) + when;
+        return new ApiException(NOT_FOUND, "NotFound", message, "", key.resource(), key.name(), List.of(), 0);
+    }
+
+    private static String in(ResourceKey key) {
+        return key.namespace().isEmpty() ? "" : " in the namespace \"" + key.namespace() + '"';
     }
 }

@@ -17,15 +17,18 @@ import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationResult;
+import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -86,10 +89,11 @@ public final class HistoryHandler {
         JournalRange extent = history.extent();
         long revision = query.has("at") ? history.revisionAt(parts.moment(query, "at")) : extent.head();
         ObjectSelection selection = ObjectSelection.of(query, kinds);
+        Selectors selectors = new Selectors(query, selection.resources(), kinds);
         visible.listing(selection);
-        line(out, head(extent).put("revision", revision));
+        line(out, head(extent, query).put("revision", revision));
         history.state(revision, selection.resources(), object -> {
-            if (selection.test(object.key()) && visible.shows(object.key(), revision)) {
+            if (selection.test(object.key()) && visible.shows(object.key(), revision) && selectors.selects(object)) {
                 line(out, visible.json(object));
             }
         });
@@ -113,8 +117,9 @@ public final class HistoryHandler {
         List<ObjectNode> changes = new StateDifference(
                         history, (key, revision) -> selected.test(key) && visible.shows(key, revision))
                 .between(from, to);
-        line(out, head(extent).put("from", from).put("to", to));
-        changes.forEach(change -> line(out, change));
+        List<ObjectNode> shown = DifferenceAuthors.addTo(changes, history, visible, from, to, query.flag("people"));
+        line(out, head(extent, query).put("from", from).put("to", to));
+        shown.forEach(change -> line(out, change));
     }
 
     private void story(Query query, VisiblePast visible, OutputStream out) throws IOException {
@@ -124,25 +129,33 @@ public final class HistoryHandler {
         String object = query.text("object");
         String namespace = query.has("namespace") ? query.text("namespace") : "default";
         List<ResourceKey> keys = object.isEmpty() ? List.of() : ResourceArgument.parse(object, namespace, kinds);
+        ObjectSelection selection = ObjectSelection.of(query, kinds);
+        Selectors selectors = new Selectors(
+                query,
+                keys.isEmpty() ? selection.resources() : List.of(keys.getFirst().resource()),
+                kinds);
+        boolean onlyPeople = query.flag("people");
+        Consumer<JournalEntry> tell = entry -> {
+            if (visible.shows(entry)
+                    && selectors.selects(entry)
+                    && (!onlyPeople || Origin.of(entry).isPerson())) {
+                line(out, StoryJson.of(entry).put("origin", Origin.of(entry).text()));
+            }
+        };
         // Errors must be detected before the first line is sent.
-        line(out, head(extent).put("after", Math.max(0, after)).put("upTo", upTo));
+        line(out, head(extent, query).put("after", Math.max(0, after)).put("upTo", upTo));
         if (keys.isEmpty()) {
-            ObjectSelection selection = ObjectSelection.of(query, kinds);
             visible.listing(selection);
             history.story(new RevisionRange(after, upTo, null), entry -> {
-                if (selection.test(entry.key()) && visible.shows(entry)) {
-                    line(out, StoryJson.of(entry));
+                if (selection.test(entry.key())) {
+                    tell.accept(entry);
                 }
             });
         }
         for (ResourceKey key : keys) {
             visible.naming(key);
             if (visible.shows(key, feed.head())) {
-                history.story(new RevisionRange(after, upTo, key), entry -> {
-                    if (visible.shows(entry)) {
-                        line(out, StoryJson.of(entry));
-                    }
-                });
+                history.story(new RevisionRange(after, upTo, key), tell);
             }
         }
     }
@@ -203,6 +216,12 @@ public final class HistoryHandler {
             case PointInTime.Revision(long number) -> Math.max(0, number - 1);
             case PointInTime.Time time -> revision;
         };
+    }
+
+    /** Servers of earlier releases ignore some filters, so the answer says that they were applied. */
+    private static ObjectNode head(JournalRange extent, Query query) {
+        boolean filtered = query.has("labelSelector") || query.has("fieldSelector") || query.has("people");
+        return filtered ? head(extent).put("filtered", true) : head(extent);
     }
 
     private static ObjectNode head(JournalRange extent) {

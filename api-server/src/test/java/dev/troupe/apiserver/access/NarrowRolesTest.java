@@ -112,8 +112,10 @@ final class NarrowRolesTest {
         for (String path : List.of("replay", "events", "events?object=secret/old", "diff?from=4")) {
             assertThat(asBob("/troupe/" + path).body().lines()).as(path).hasSize(1);
         }
+        assertThat(asBob("/troupe/blame?object=cm/old").statusCode()).isEqualTo(403);
         bind("view");
-        for (String path : List.of("replay", "events", "diff?from=4")) {
+        assertThat(asBob("/troupe/blame?object=secret/old").statusCode()).isEqualTo(403);
+        for (String path : List.of("replay", "events", "diff?from=4", "blame?object=cm/old")) {
             assertThat(asBob("/troupe/" + path).body())
                     .as(path)
                     .contains("\"old\"")

@@ -4,6 +4,7 @@ import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.BackupTrial;
+import dev.troupe.cli.history.Moment;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.TrialRestoration;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = "Proves that a backup restores: restores it into a temporary database, decrypts its Secrets, and"
                 + " replays every object. Touches no cluster.",
-        footer = {"", RestoreCommand.TIME_HELP})
+        footer = {"", Moment.HELP})
 public final class BackupVerifyCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PLACE|FILE",
@@ -35,7 +36,10 @@ public final class BackupVerifyCommand implements Callable<Integer> {
                             + " or else its local backups).")
     private @Nullable String source;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Restores the state at this time (default: the newest).")
+    @Option(
+            names = "--at",
+            paramLabel = "MOMENT",
+            description = "Restores the state at this time (default: the newest).")
     private @Nullable String at;
 
     @Option(

@@ -4,6 +4,7 @@ import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.fork.Fork;
 import dev.troupe.cli.fork.ForkSource;
 import dev.troupe.cli.fork.UnprivilegedFork;
+import dev.troupe.cli.history.Moment;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
                     + " containers and volumes, and cannot reach other networks.",
             "With root it is a local cluster. Without root it runs until Ctrl-C, and is then removed."
         },
-        footer = {"", RestoreCommand.TIME_HELP})
+        footer = {"", Moment.HELP})
 public final class ForkCommand implements Callable<Integer> {
     /** Each is a JVM. */
     private static final int MOST_NODES = 20;
@@ -38,7 +39,7 @@ public final class ForkCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NEW-DIR", description = "The directory for the new cluster's state.")
     private Path folder = Path.of("fork");
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Begins with the state at this time (default: now).")
+    @Option(names = "--at", paramLabel = "MOMENT", description = "Begins with the state at this time (default: now).")
     private @Nullable String at;
 
     @Option(

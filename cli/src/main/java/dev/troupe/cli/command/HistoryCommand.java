@@ -1,10 +1,10 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.cli.history.HistoryClient;
+import dev.troupe.cli.history.HistoryQuery;
+import dev.troupe.cli.history.Moment;
+import dev.troupe.cli.history.StoryPrinter;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = "Shows the history of one object, or of a whole namespace: who changed what, and how.",
+        footer = {"", Moment.HELP},
         subcommands = {HistoryStatusCommand.class, HistoryCompactCommand.class, RotateSecretKeyCommand.class})
 public final class HistoryCommand implements Callable<Integer> {
     @Mixin
@@ -33,17 +34,13 @@ public final class HistoryCommand implements Callable<Integer> {
             description = "The object's namespace (default: default). Without an object, shows all changes in it.")
     private @Nullable String namespace;
 
-    @Option(
-            names = "--kind",
-            paramLabel = "KIND",
-            split = ",",
-            description = "With a namespace: only objects of these kinds.")
-    private List<String> kinds = List.of();
+    @Mixin
+    private HistoryFilters filters = new HistoryFilters();
 
-    @Option(names = "--from", paramLabel = "TIME", description = "Omits earlier events.")
+    @Option(names = "--from", paramLabel = "MOMENT", description = "Omits earlier events.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "Omits later events.")
+    @Option(names = "--to", paramLabel = "MOMENT", description = "Omits later events.")
     private @Nullable String to;
 
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json, one event a line.")
@@ -61,24 +58,24 @@ public final class HistoryCommand implements Callable<Integer> {
                     "no object given: use troupe history KIND/NAME, troupe history -n NAMESPACE, or troupe history"
                             + " status or compact");
         }
-        if (!object.isEmpty() && !kinds.isEmpty()) {
+        if (!object.isEmpty() && filters.hasKinds()) {
             throw new IllegalArgumentException("--kind selects objects of a namespace; omit it, or " + object);
         }
         String place = namespace == null ? "default" : namespace;
-        Map<String, String> query = new LinkedHashMap<>();
-        ReplayCommand.put(query, "object", object.isEmpty() ? null : object);
-        query.put("namespace", place);
-        ReplayCommand.put(query, "kind", kinds.isEmpty() ? null : String.join(",", kinds));
-        ReplayCommand.put(query, "from", from);
-        ReplayCommand.put(query, "to", to);
+        HistoryQuery query = filters.query()
+                .text("object", object.isEmpty() ? null : object)
+                .text("namespace", place)
+                .moment("from", from, "after")
+                .moment("to", to, "upTo");
         try (HistoryClient client = new HistoryClient(cluster.credentials())) {
-            if (ReplayCommand.tell(client, query, format)) {
+            if (StoryPrinter.print(client, query, format)) {
                 return 0;
             }
         }
         String what = object.isEmpty() ? "namespace " + place : object + " (namespace " + place + ", if namespaced)";
         System.err.println(
-                "troupe: there is no history of " + what + (from == null && to == null ? "" : " between these times"));
+                "troupe: there is no history of " + what + (from == null && to == null ? "" : " between these times")
+                        + (query.isFiltered() ? " that the filters select" : ""));
         return 1;
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.history.HistoryClient;
+import dev.troupe.cli.history.Moment;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -13,7 +14,8 @@ import picocli.CommandLine.ParentCommand;
 /** {@code troupe history compact}. */
 @Command(
         name = "compact",
-        description = "Deletes the history before a point in time; the state at that time can still be shown.")
+        description = "Deletes the history before a point in time; the state at that time can still be shown.",
+        footer = {"", Moment.HELP})
 public final class HistoryCompactCommand implements Callable<Integer> {
     @ParentCommand
     private HistoryCommand history = new HistoryCommand();
@@ -23,15 +25,19 @@ public final class HistoryCompactCommand implements Callable<Integer> {
 
     @Option(
             names = "--before",
-            paramLabel = "TIME",
+            paramLabel = "MOMENT",
             description = "A revision, a time or how long ago (default: the time for which history is always kept).")
     private String before = "";
 
     @Override
     public Integer call() throws IOException {
+        Moment typed = before.isEmpty() ? null : Moment.ofOption("--before", before);
+        if (typed != null && !typed.isExact()) {
+            System.err.println(typed.understood());
+        }
         try (HistoryClient client =
                 new HistoryClient(cluster.after(history.cluster()).credentials())) {
-            String moment = before.isEmpty() ? retention(client) : before;
+            String moment = typed == null ? retention(client) : typed.value();
             JsonNode result = client.document("POST", "compaction", Map.of("before", moment));
             System.out.println(result.path("deleted").asLong() + " rows were deleted; history begins at revision "
                     + result.path("compacted").asLong());

@@ -146,7 +146,7 @@ public final class InitCommand implements Callable<Integer> {
                     + " nodes are gone for good.")
     private @Nullable String backup;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "With --from-backup: the state at this time.")
+    @Option(names = "--at", paramLabel = "MOMENT", description = "With --from-backup: the state at this time.")
     private @Nullable String at;
 
     @Mixin

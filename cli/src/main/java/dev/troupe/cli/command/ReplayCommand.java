@@ -2,14 +2,14 @@ package dev.troupe.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.history.HistoryClient;
+import dev.troupe.cli.history.HistoryQuery;
+import dev.troupe.cli.history.Moment;
 import dev.troupe.cli.history.StatePrinter;
-import dev.troupe.cli.history.StoryLine;
+import dev.troupe.cli.history.StoryPrinter;
 import dev.troupe.host.terminal.TerminalText;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,10 +21,7 @@ import picocli.CommandLine.Option;
         name = "replay",
         description =
                 "Shows the cluster at a point in time, or the events between two points in time; or verifies the journal.",
-        footer = {
-            "",
-            "A TIME is a revision, a timestamp (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d)."
-        })
+        footer = {"", Moment.HELP})
 public final class ReplayCommand implements Callable<Integer> {
     /** The exit code of a verification that found differences. */
     private static final int DIFFERENT = 4;
@@ -32,13 +29,13 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Prints every object as it was at this time.")
+    @Option(names = "--at", paramLabel = "MOMENT", description = "Prints every object as it was at this time.")
     private @Nullable String at;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "Prints the events from this time on.")
+    @Option(names = "--from", paramLabel = "MOMENT", description = "Prints the events from this time on.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "Prints the events until this time.")
+    @Option(names = "--to", paramLabel = "MOMENT", description = "Prints the events until this time.")
     private @Nullable String to;
 
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "table, yaml or json.")
@@ -50,23 +47,40 @@ public final class ReplayCommand implements Callable<Integer> {
                     "Replays the whole journal and compares the result with its rows and the live objects, and the control nodes' databases with each other.")
     private boolean verify;
 
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Only this namespace and its objects.")
+    private @Nullable String namespace;
+
+    @Mixin
+    private HistoryFilters filters = new HistoryFilters();
+
     @Override
     public Integer call() throws IOException {
         boolean between = from != null || to != null;
         if ((at != null ? 1 : 0) + (between ? 1 : 0) + (verify ? 1 : 0) > 1) {
             throw new IllegalArgumentException("use one of --at, --from with --to, and --verify");
         }
+        if (verify && (namespace != null || filters.isAnyGiven())) {
+            throw new IllegalArgumentException("--verify checks the whole journal, and takes no filter");
+        }
+        if (filters.onlyPeople() && !between) {
+            throw new IllegalArgumentException("--people selects changes; use it with --from");
+        }
+        HistoryQuery query = filters.query()
+                .text("namespace", namespace)
+                .moment("at", at, "revision")
+                .moment("from", from, "after")
+                .moment("to", to, "upTo");
         try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             if (verify) {
                 return verify(client);
             }
             if (between) {
-                Map<String, String> query = new LinkedHashMap<>();
-                put(query, "from", from);
-                put(query, "to", to);
-                tell(client, query, format);
+                StoryPrinter.print(client, query, format);
             } else {
-                state(client);
+                state(client, query);
             }
         }
         return 0;
@@ -99,49 +113,14 @@ public final class ReplayCommand implements Callable<Integer> {
         return differences == 0 ? 0 : DIFFERENT;
     }
 
-    private void state(HistoryClient client) throws IOException {
+    private void state(HistoryClient client, HistoryQuery query) throws IOException {
         StatePrinter printer = StatePrinter.of(format, System.out);
-        Map<String, String> query = new LinkedHashMap<>();
-        put(query, "at", at);
-        AtomicBoolean first = new AtomicBoolean(true);
-        client.lines("replay", query, line -> {
-            if (first.getAndSet(false)) {
-                System.err.println(
-                        "the cluster at revision " + line.path("revision").asLong());
-            } else {
-                printer.accept(line);
-            }
-        });
+        query.get(
+                client,
+                "replay",
+                head -> System.err.println(
+                        "the cluster at revision " + head.path("revision").asLong()),
+                printer);
         printer.end();
-    }
-
-    /** Prints events; JSON is printed as received, one event a line. False if there are none. */
-    static boolean tell(HistoryClient client, Map<String, String> query, String format) throws IOException {
-        boolean json = format.equals("json");
-        if (!json && !format.isEmpty()) {
-            throw new IllegalArgumentException("-o " + format + ": events are printed as text or json");
-        }
-        AtomicBoolean first = new AtomicBoolean(true);
-        AtomicBoolean told = new AtomicBoolean();
-        client.lines("events", query, line -> {
-            if (!first.getAndSet(false)) {
-                told.set(true);
-                System.out.println(json ? line.toString() : StoryLine.of(line));
-            } else if (line.path("compacted").asLong() > 0 && !query.containsKey("from")) {
-                System.err.println(beginning(line));
-            }
-        });
-        return told.get();
-    }
-
-    private static String beginning(JsonNode head) {
-        return "history before revision " + head.path("compacted").asLong()
-                + " has been compacted: only the last change of each object before it is left";
-    }
-
-    static void put(Map<String, String> query, String name, @Nullable String value) {
-        if (value != null) {
-            query.put(name, value);
-        }
     }
 }

@@ -1,10 +1,10 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.api.Failures;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.NodeRestoration;
+import dev.troupe.cli.history.Moment;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.join.Reset;
@@ -40,12 +40,9 @@ import picocli.CommandLine.Spec;
             "",
             "A backup contains the objects and their history, but not the number of nodes or --isolated:"
                     + " repeat these options for a new cluster.",
-            RestoreCommand.TIME_HELP
+            Moment.HELP
         })
 public final class RestoreCommand implements Callable<Integer> {
-    static final String TIME_HELP =
-            "A TIME is a revision, a timestamp (2026-11-25T15:00:00Z, 2026-11-25) or how long ago (10m, 2h, 7d).";
-
     @Mixin
     private DirectoryOption where = new DirectoryOption();
 
@@ -64,7 +61,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--this-node", description = "Restores this machine's control node, and no local cluster.")
     private boolean thisNode;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Restores the cluster as it was at this time.")
+    @Option(names = "--at", paramLabel = "MOMENT", description = "Restores the cluster as it was at this time.")
     private @Nullable String at;
 
     @Option(
@@ -112,7 +109,7 @@ public final class RestoreCommand implements Callable<Integer> {
         PointInTime moment = at == null ? null : moment("--at", at);
         if (source == null) {
             if (moment == null) {
-                throw new IllegalArgumentException("use troupe restore FILE, or troupe restore --at TIME");
+                throw new IllegalArgumentException("use troupe restore FILE, or troupe restore --at MOMENT");
             }
             target().rewind(moment);
         } else if (BackupPlace.isNamedBy(source)) {
@@ -222,10 +219,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
     /** Parses an option's value now, since "10m" would mean another moment later. */
     static PointInTime moment(String option, String text) {
-        try {
-            return PointInTime.parse(text, Instant.now());
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(option + ": " + Failures.text(e), e);
+        Moment moment = Moment.ofOption(option, text);
+        if (!moment.isExact()) {
+            System.err.println(moment.understood());
         }
+        return moment.at(Instant.now());
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.cli.history.Moment;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;
@@ -11,8 +12,10 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Writes a zip file with the cluster's state and recent history, and the logs and settings of the nodes"
                         + " on this machine. It has no Secrets, ConfigMaps, environment values or command lines.",
-        footer = {"", RestoreCommand.TIME_HELP})
+        footer = {"", Moment.HELP})
 public final class SupportBundleCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -35,12 +38,13 @@ public final class SupportBundleCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file (default: troupe-support.zip).")
     private Path file = Path.of("troupe-support.zip");
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Where the history begins (default: 1h).")
-    private String since = "1h";
+    @Option(names = "--since", paramLabel = "MOMENT", description = "Where the history begins (default: 1h).")
+    private @Nullable String since;
 
     @Override
     public Integer call() throws IOException {
-        PointInTime from = RestoreCommand.moment("--since", since);
+        PointInTime from =
+                since == null ? Moment.parse("1h").at(Instant.now()) : RestoreCommand.moment("--since", since);
         DurableFiles.write(file.toAbsolutePath(), DurableFiles.Access.PRIVATE, out -> {
             SupportBundle bundle = new SupportBundle(new BufferedOutputStream(out));
             boolean hasNodes = addNodes(bundle);

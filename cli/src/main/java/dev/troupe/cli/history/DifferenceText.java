@@ -1,7 +1,9 @@
 package dev.troupe.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
+import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +16,23 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class DifferenceText {
+    private final boolean namesPeople;
     private int added;
     private int removed;
     private int changed;
 
+    public DifferenceText() {
+        this(false);
+    }
+
+    /** @param namesPeople whether an object is followed by the people who changed it */
+    public DifferenceText(boolean namesPeople) {
+        this.namesPeople = namesPeople;
+    }
+
     /** @param line a line of {@code /troupe/diff} */
     public String add(JsonNode line) {
-        String object = TerminalText.line(StoryLine.object(line));
+        String object = TerminalText.line(StoryLine.object(line) + (namesPeople ? authors(line) : ""));
         return switch (line.path("change").asText()) {
             case "added" -> {
                 added++;
@@ -37,6 +49,14 @@ public final class DifferenceText {
                 yield lines.toString();
             }
         };
+    }
+
+    private static String authors(JsonNode line) {
+        List<String> people = Json.texts(line.path("people"));
+        if (!people.isEmpty()) {
+            return "  (by " + String.join(", ", people) + ')';
+        }
+        return Json.text(line, "origin").equals("unknown") ? "  (too many changes to say by whom)" : "";
     }
 
     /** How many objects differ. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.pki.client.RestClient;
+import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,8 +37,17 @@ public final class HistoryClient implements AutoCloseable {
      * @throws IOException if the cluster refuses, with its message, or the response is incomplete
      */
     public void lines(String what, Map<String, String> query, Consumer<JsonNode> each) throws IOException {
-        try (BufferedReader reader =
-                new BufferedReader(new InputStreamReader(open("GET", what, query), StandardCharsets.UTF_8))) {
+        read(open("GET", what, query), each);
+    }
+
+    /** As {@link #lines}, for a request with a body. */
+    public void post(String what, Map<String, String> query, JsonNode body, Consumer<JsonNode> each)
+            throws IOException {
+        read(open(request("POST", what, query).body(RestRequest.JSON, body)), each);
+    }
+
+    private static void read(InputStream answer, Consumer<JsonNode> each) throws IOException {
+        try (BufferedReader reader = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 each.accept(Json.read(line));
             }
@@ -55,10 +65,18 @@ public final class HistoryClient implements AutoCloseable {
 
     /** The bytes of a response; closing them ends the request. */
     public InputStream open(String method, String what, Map<String, String> query) throws IOException {
+        return open(request(method, what, query));
+    }
+
+    private RestRequest request(String method, String what, Map<String, String> query) {
         String parameters = query.entrySet().stream()
                 .map(e -> e.getKey() + '=' + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&", "?", ""));
-        HttpResponse<InputStream> response = api.request(method, "/troupe/" + what + parameters).stream();
+        return api.request(method, "/troupe/" + what + parameters);
+    }
+
+    private static InputStream open(RestRequest request) throws IOException {
+        HttpResponse<InputStream> response = request.stream();
         if (response.statusCode() != OK) {
             throw new IOException(RestResponse.read(response).message());
         }

@@ -1,5 +1,6 @@
 package dev.troupe.cli.history;
 
+import dev.troupe.api.Failures;
 import dev.troupe.protocol.history.PointInTime;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -43,6 +44,15 @@ public record Moment(String typed, String value, String meaning) {
      */
     public static Moment parse(String typed) {
         return parse(typed, Instant.now(), ZoneId.systemDefault());
+    }
+
+    /** As {@link #parse(String)}; a refusal names the option. */
+    public static Moment ofOption(String option, String typed) {
+        try {
+            return parse(typed);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(option + ": " + Failures.text(e), e);
+        }
     }
 
     /** As {@link #parse(String)}, with a clock and a zone. */
@@ -109,6 +119,12 @@ public record Moment(String typed, String value, String meaning) {
     /** The point in the history, for a command that has no server to count an age back. */
     public PointInTime at(Instant now) {
         return PointInTime.parse(value, now);
+    }
+
+    /** Whether it is a revision or a timestamp with its offset, of which there is only one reading. */
+    public boolean isExact() {
+        return PointInTime.NUMBER.matcher(value).matches()
+                || (TIMESTAMP.matcher(typed).matches() && typed.matches(".*T.*[-+Z].*"));
     }
 
     /** The sentence for standard error: {@code "10:12" is understood as Sun 2026-12-27 10:12:00 UTC}. */

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.apiserver.blame;
+
+import org.jspecify.annotations.NullMarked;
