@@ -110,15 +110,15 @@ class ITCollectionAt {
     void endsWhenTheReaderHasEnoughAndRefusesTheFuture() {
         try (TestNode node = new TestNode(TestSystem.local(TestDatabase.create()))) {
             ClusterHistory history = node.persistence().history();
-            List.of("a", "b", "c", "d").forEach(name -> node.put(Journals.map(name), "x".repeat(1_100_000)));
+            List.of("a", "b", "c", "d").forEach(name -> node.put(Journals.map(name), "x".repeat(900_000)));
             List<String> read = new ArrayList<>();
 
             history.collection(4, MAPS, key -> !key.name().equals("a"), object -> !read.add(object.toString()));
             history.collection(
-                    3, MAPS, _ -> true, object -> read.add(object.key().name()));
+                    4, MAPS, _ -> true, object -> read.add(object.key().name()));
             history.collection(4, MAPS.inNamespace("\0"), _ -> true, object -> read.add(object.toString()));
 
-            assertThat(read).containsExactly("configmaps/default/b@2", "a", "b", "c");
+            assertThat(read).containsExactly("configmaps/default/b@2", "a", "b", "c", "d");
             assertThatThrownBy(() -> history.timeOf(5)).hasMessageStartingWith("there is no revision 5 yet");
         }
     }
