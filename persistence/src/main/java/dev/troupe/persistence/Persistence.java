@@ -12,6 +12,7 @@ import dev.troupe.persistence.feed.JournalFeed;
 import dev.troupe.persistence.feed.RevisionListener;
 import dev.troupe.persistence.history.BackupSource;
 import dev.troupe.persistence.history.CompactionTimer;
+import dev.troupe.persistence.history.Forgetting;
 import dev.troupe.persistence.history.JournalHistory;
 import dev.troupe.persistence.history.ObjectStories;
 import dev.troupe.persistence.history.Restoration;
@@ -22,6 +23,7 @@ import dev.troupe.persistence.journal.CommitListener;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.Continuity;
 import dev.troupe.persistence.journal.DirectStore;
+import dev.troupe.persistence.journal.ForgottenNames;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.JournalWriter;
 import dev.troupe.persistence.journal.LatestEntries;
@@ -87,6 +89,8 @@ public final class Persistence implements Extension {
     private final EntityJournal journal;
     private final JournalHistory history;
     private final CompactionTimer compaction;
+    private final ForgottenNames forgotten;
+    private final Forgetting forgetting;
     private final SecretSweeper secrets;
 
     private Persistence(ActorSystem<?> system, PersistenceSettings settings, @Nullable EmbeddedPostgres embedded)
@@ -105,7 +109,8 @@ public final class Persistence implements Extension {
         this.reader = new JournalReader(database, cipher);
         new SequenceRepair(database, reader, cipher).run();
         Continuity continuity = new Continuity(reader, era -> restart(system, era, member));
-        this.feed = new JournalFeed(reader, lastRows, continuity, settings.feed(), readers);
+        this.forgotten = new ForgottenNames(database, readers, exit::restart);
+        this.feed = new JournalFeed(reader, lastRows, continuity, forgotten, settings.feed(), readers);
         feed.start(settings.loadRows());
         this.heads = new RevisionListener(database, feed, cipher, continuity);
         FeedPeers peers = new FeedPeers(system, feed, settings.feed().pushMaxBytes());
@@ -118,12 +123,17 @@ public final class Persistence implements Extension {
                 lastRows,
                 feed::catchUp,
                 () -> heads.connected() || database.outage().lasts(),
-                new NameReader(reader, lastRows, readers));
+                new NameReader(reader, lastRows, readers),
+                forgotten,
+                feed::head);
         this.journal = new JournalHints(recovery, writer);
         this.history = new JournalHistory(
                 new ObjectStories(system, cipher), database, reader, cipher, feed, settings.history(), writer::waiting);
         this.secrets = history.sweeper();
-        this.compaction = new CompactionTimer(history, settings.history().compactEvery());
+        this.forgetting = new Forgetting(
+                database, forgotten, this::forget, settings.history().batchRows());
+        this.compaction =
+                new CompactionTimer(history, forgetting, settings.history().compactEvery());
         if (replication != null && member) {
             writer.continueWith(() -> use(replication.resume(parts())));
         }
@@ -238,7 +248,7 @@ public final class Persistence implements Extension {
     }
 
     private JournalParts parts() {
-        return new JournalParts(database, cipher, this::committed, history, compaction, secrets, exit);
+        return new JournalParts(database, cipher, this::committed, history, compaction, forgotten, secrets, exit);
     }
 
     private BatchStore use(JournalGroup group) {
@@ -257,6 +267,23 @@ public final class Persistence implements Extension {
         }
         try (Connection connection = database.pooled()) {
             JournalReader.deleteEvents(connection, persistenceId, to);
+        }
+    }
+
+    /** Removes what compaction leaves of deleted objects. A timer runs it. */
+    public Forgetting forgetting() {
+        return forgetting;
+    }
+
+    /** Synchronized with {@link #replicate}: a member's database changes only through the log. */
+    private synchronized void forget(long revision) throws SQLException {
+        JournalGroup group = group().orElse(null);
+        if (group != null) {
+            group.decide(new LogCommand.Forget(revision));
+            return;
+        }
+        try (Connection connection = database.pooled()) {
+            ForgottenNames.advance(connection, revision);
         }
     }
 

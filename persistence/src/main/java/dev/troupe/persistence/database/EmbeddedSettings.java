@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param sharedBuffersMib PostgreSQL's {@code shared_buffers}
  * @param maxConnections PostgreSQL's {@code max_connections}
  * @param startTimeout how long a start may take, including recovery after a crash
+ * @param vacuumEvery PostgreSQL's {@code autovacuum_naptime}
  */
 public record EmbeddedSettings(
         Path directory,
@@ -25,7 +26,28 @@ public record EmbeddedSettings(
         int port,
         int sharedBuffersMib,
         int maxConnections,
-        Duration startTimeout) {
+        Duration startTimeout,
+        Duration vacuumEvery) {
+
+    /** With the default for {@code vacuumEvery}. */
+    public EmbeddedSettings(
+            Path directory,
+            Path binaries,
+            String systemUser,
+            int port,
+            int sharedBuffersMib,
+            int maxConnections,
+            Duration startTimeout) {
+        this(
+                directory,
+                binaries,
+                systemUser,
+                port,
+                sharedBuffersMib,
+                maxConnections,
+                startTimeout,
+                Duration.ofMinutes(5));
+    }
 
     /**
      * Restricts a parent directory of {@link #directory} to root and the user who runs the server.
@@ -46,6 +68,7 @@ public record EmbeddedSettings(
                 config.getInt("port"),
                 config.getInt("shared-buffers-mib"),
                 config.getInt("max-connections"),
-                config.getDuration("start-timeout"));
+                config.getDuration("start-timeout"),
+                config.getDuration("vacuum-every"));
     }
 }

@@ -17,10 +17,13 @@ import org.flywaydb.core.Flyway;
  */
 public final class Migrations {
     /** The version of the newest file under {@code migrations/}; a test compares. */
-    static final int NEWEST = 9;
+    static final int NEWEST = 10;
 
     /** Versions of Troupe that do not know this schema would write to a member's database directly. */
     public static final int REPLICATED = 9;
+
+    /** Versions of Troupe that do not know this schema cannot create objects once deleted names are forgotten. */
+    public static final int FORGETS = 10;
 
     /** Versions of Troupe that know this schema can run beside this one. */
     static final int OLDEST_BESIDE = 6;

@@ -35,6 +35,7 @@ final class PostgresOptions {
                 "unix_socket_directories", data.toString().length() > MAX_SOCKET_FOLDER_LENGTH ? "" : data.toString());
         options.put("max_connections", Integer.toString(settings.maxConnections()));
         options.put("shared_buffers", settings.sharedBuffersMib() + "MB");
+        options.put("autovacuum_naptime", Math.max(1, settings.vacuumEvery().toSeconds()) + "s");
         durability(options);
         quietness(options);
         List<String> line = new ArrayList<>(List.of(program, "-D", data.toString()));
@@ -72,7 +73,6 @@ final class PostgresOptions {
         options.put("max_logical_replication_workers", "0");
         options.put("autovacuum_max_workers", "1");
         options.put("autovacuum_worker_slots", "1");
-        options.put("autovacuum_naptime", "5min");
         options.put("bgwriter_lru_maxpages", "0");
         options.put("bgwriter_delay", "10s");
         options.put("wal_writer_delay", "10s"); // every commit flushes its own data

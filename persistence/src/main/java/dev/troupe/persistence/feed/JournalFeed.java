@@ -3,6 +3,7 @@ package dev.troupe.persistence.feed;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.Continuity;
+import dev.troupe.persistence.journal.ForgottenNames;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.LatestEntries;
 import dev.troupe.persistence.journal.Parts;
@@ -51,6 +52,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     private final LatestEntries lastRows;
     private final JournalReader reader;
     private final Continuity continuity;
+    private final ForgottenNames forgotten;
     private final Executor readers;
     private volatile Supplier<CompletableFuture<Long>> committedHead;
     private final long patienceNanos;
@@ -77,12 +79,14 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
             JournalReader reader,
             LatestEntries lastRows,
             Continuity continuity,
+            ForgottenNames forgotten,
             FeedSettings settings,
             Executor readers) {
         this.view = new FeedView(settings.windowRows(), settings.windowBytes());
         this.lastRows = lastRows;
         this.reader = reader;
         this.continuity = continuity;
+        this.forgotten = forgotten;
         this.readers = readers;
         this.committedHead = new RevisionReader(reader, readers)::committedHead;
         this.patienceNanos = settings.holePatience().toNanos();
@@ -312,6 +316,9 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         long began = System.nanoTime();
         try {
             List<CommittedRow> rows = withoutHoles(after, upTo, limit, reader.rows(after, upTo, limit));
+            if (rows.stream().anyMatch(CommittedRow::isRemoved)) {
+                forgotten.requireDeletionsAfter(after);
+            }
             readRows = Parts.next(limit, System.nanoTime() - began);
             rows.forEach(lastRows::apply);
             tasks.add(() -> {

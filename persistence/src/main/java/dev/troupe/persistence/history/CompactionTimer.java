@@ -3,6 +3,7 @@ package dev.troupe.persistence.history;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.history.CompactionResult;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
@@ -18,15 +19,29 @@ public final class CompactionTimer implements AutoCloseable {
     private static final long RETRY_SECONDS = 10;
 
     private final JournalHistory history;
+    private final Forgetting forgetting;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("troupe-compaction").factory());
 
-    public CompactionTimer(JournalHistory history, Duration every) {
+    public CompactionTimer(JournalHistory history, Forgetting forgetting, Duration every) {
+        this.forgetting = forgetting;
         this.history = history;
         thread.scheduleWithFixedDelay(this::run, every.toMillis(), every.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void run() {
+        compact();
+        try {
+            long removed = forgetting.run();
+            if (removed > 0) {
+                LOG.info("forgot {} deletions from before the history", removed);
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOG.warn("cannot forget the deletions from before the history yet: {}", Failures.text(e));
+        }
+    }
+
+    private void compact() {
         try {
             CompactionResult result = history.compactWhatIsOld(Instant.now());
             if (result.deleted() > 0) {

@@ -62,7 +62,7 @@ final class Compactor {
      * @throws ApiException 429 while another node or thread compacts
      */
     CompactionResult compact(long revision) throws SQLException {
-        try (Connection connection = SessionSettings.endAfterSilence(database.dedicated(), MAX_SILENCE)) {
+        try (Connection connection = connect(database)) {
             if (!lock(connection)) {
                 throw ApiException.tooManyRequests("the journal is being compacted already", RETRY_AFTER_SECONDS);
             }
@@ -77,7 +77,21 @@ final class Compactor {
         }
     }
 
-    private static boolean lock(Connection connection) throws SQLException {
+    /** A connection for batches that delete rows. */
+    static Connection connect(Database database) throws SQLException {
+        Connection connection = SessionSettings.endAfterSilence(database.dedicated(), MAX_SILENCE);
+        try (Statement statement = connection.createStatement()) {
+            // Use the indexes, whatever the statistics: a batch must not scan the whole journal.
+            statement.execute("SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off");
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** Takes the lock of compaction until the connection ends, if it is free. */
+    static boolean lock(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("SELECT pg_try_advisory_lock(" + LOCK + ")");
                 ResultSet result = statement.executeQuery()) {
             return result.next() && result.getBoolean(1);
@@ -95,10 +109,6 @@ final class Compactor {
                 compacted = result.getLong(1);
                 swept = result.getLong(2);
             }
-        }
-        try (Statement statement = connection.createStatement()) {
-            // Use the indexes, whatever the statistics: a batch must not scan the whole journal.
-            statement.execute("SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off");
         }
         connection.setAutoCommit(false);
         long deleted = 0;

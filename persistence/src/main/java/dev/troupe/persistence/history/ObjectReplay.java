@@ -50,9 +50,11 @@ final class ObjectReplay {
     List<String> take(Row row) {
         List<String> wrong = new ArrayList<>();
         boolean first = sequenceNumber == 0;
-        if (first && row.sequenceNumber() != 1 && row.ordering() > compacted) {
+        // The numbers of a forgotten name begin above all that it has had.
+        boolean begins = !exists && row.payload().length > 0 && row.payload()[0] == 'C';
+        if (first && !begins && row.sequenceNumber() != 1 && row.ordering() > compacted) {
             wrong.add("its rows before sequence number " + row.sequenceNumber() + " are missing");
-        } else if (!first && row.sequenceNumber() != sequenceNumber + 1) {
+        } else if (!first && !begins && row.sequenceNumber() != sequenceNumber + 1) {
             wrong.add("its rows between sequence numbers " + sequenceNumber + " and " + row.sequenceNumber()
                     + " are missing");
         }

@@ -227,7 +227,8 @@ public final class Restoration {
             mark(connection, head, begins);
             execute(
                     connection,
-                    "UPDATE troupe_history SET compacted = " + reader.compacted() + ", swept = " + reader.compacted());
+                    "UPDATE troupe_history SET compacted = " + reader.compacted() + ", swept = " + reader.compacted()
+                            + ", forgotten_swept = 0; UPDATE troupe_forgotten SET revision = 0");
             List<String> erased = moment == null ? List.of() : past.deleteErased(begins);
             connection.commit();
             execute(connection, "ANALYZE event_journal");

@@ -40,6 +40,10 @@ public record CommittedRow(
         return new CommittedRow(revision, "", 0, null, null);
     }
 
+    NameEnd end() {
+        return new NameEnd(revision, sequenceNumber, type == ChangeType.DELETED);
+    }
+
     /** Whether this is a placeholder for a deleted row. */
     public boolean isRemoved() {
         return persistenceId.isEmpty();

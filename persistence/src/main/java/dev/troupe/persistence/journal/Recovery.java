@@ -1,11 +1,13 @@
 package dev.troupe.persistence.journal;
 
+import dev.troupe.protocol.journal.ChangeType;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +25,8 @@ public final class Recovery {
     private final Supplier<? extends CompletionStage<Long>> catchUp;
     private final BooleanSupplier informed;
     private final NameReader names;
+    private final ForgottenNames forgotten;
+    private final LongSupplier head;
     private final ConcurrentHashMap<String, CompletableFuture<Void>> writing = new ConcurrentHashMap<>();
     private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
     private final Set<String> guessed = ConcurrentHashMap.newKeySet();
@@ -38,12 +42,17 @@ public final class Recovery {
      * @param informed whether a query would return nothing new, because notifications arrive or the database is
      *     unreachable
      * @param names reads names that are not in memory
+     * @param head the newest revision in memory
      */
     public Recovery(
             LatestEntries lastRows,
             Supplier<? extends CompletionStage<Long>> catchUp,
             BooleanSupplier informed,
-            NameReader names) {
+            NameReader names,
+            ForgottenNames forgotten,
+            LongSupplier head) {
+        this.forgotten = forgotten;
+        this.head = head;
         this.lastRows = lastRows;
         this.catchUp = catchUp;
         this.informed = informed;
@@ -86,15 +95,19 @@ public final class Recovery {
         if (pending != null) {
             return pending.thenCompose(settled -> lastRow(persistenceId));
         }
-        if (replicated || doubtful.contains(persistenceId)) {
-            return catchUp.get().thenCompose(head -> {
+        if (doubtful.contains(persistenceId)) {
+            // The journal may have refused the write because it has forgotten the name.
+            return catchUp.get().thenCompose(_ -> forgotten.refreshLater()).thenCompose(_ -> {
                 doubtful.remove(persistenceId);
                 return find(persistenceId);
             });
         }
+        if (replicated) {
+            return catchUp.get().thenCompose(_ -> find(persistenceId));
+        }
         if (!informed.getAsBoolean()) {
             // It may disappear during this check.
-            return catchUp.get().exceptionally(unavailable -> 0L).thenCompose(head -> find(persistenceId));
+            return catchUp.get().exceptionally(unavailable -> 0L).thenCompose(_ -> find(persistenceId));
         }
         return find(persistenceId);
     }
@@ -107,6 +120,20 @@ public final class Recovery {
         return last.thenApply(row -> {
             recovering.put(persistenceId, sequenceNumber(row));
             return row;
+        });
+    }
+
+    /** As {@link #snapshotRow}, for the entity of an object. A forgotten name continues above all numbers that it may have had. */
+    public CompletionStage<Optional<CommittedRow>> objectRow(String persistenceId) {
+        return snapshotRow(persistenceId).thenApply(row -> {
+            long upTo = forgotten.revision();
+            if (!row.map(CommittedRow::end).orElse(NameEnd.NONE).isForgotten(upTo)) {
+                return row;
+            }
+            // The head, so that the number stays valid while the journal forgets more.
+            long number = Math.max(upTo, head.getAsLong());
+            recovering.put(persistenceId, number);
+            return Optional.of(new CommittedRow(0, persistenceId, number, ChangeType.DELETED, null));
         });
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.persistence.plugin;
 
 import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.journal.CommittedRow;
+import dev.troupe.persistence.journal.Recovery;
 import dev.troupe.persistence.journal.StoredEvent;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.ObjectState;
@@ -25,14 +26,24 @@ import scala.jdk.javaapi.FutureConverters;
  * state, so the {@link ObjectState} of that row, which is in memory, serves as the snapshot.
  * Other persistent actors have no snapshots here and replay their events.
  */
-public final class LastEntryStore extends SnapshotStore {
+public sealed class LastEntryStore extends SnapshotStore {
     private final Persistence persistence = Persistence.get(context().system());
+
+    /** {@code troupe.object-store}, for the entities of objects. Only their names can be forgotten. */
+    public static final class OfObjects extends LastEntryStore {
+        @Override
+        CompletionStage<Optional<CommittedRow>> lastRow(Recovery recovery, String persistenceId) {
+            return recovery.objectRow(persistenceId);
+        }
+    }
+
+    CompletionStage<Optional<CommittedRow>> lastRow(Recovery recovery, String persistenceId) {
+        return recovery.snapshotRow(persistenceId);
+    }
 
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
-        CompletionStage<Optional<SelectedSnapshot>> found = persistence
-                .recovery()
-                .snapshotRow(persistenceId)
+        CompletionStage<Optional<SelectedSnapshot>> found = lastRow(persistence.recovery(), persistenceId)
                 .thenCompose(row -> {
                     if (row.isEmpty() || row.get().type() == null) {
                         return CompletableFuture.completedFuture(Optional.empty());

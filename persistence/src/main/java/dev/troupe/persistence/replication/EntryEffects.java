@@ -57,6 +57,8 @@ final class EntryEffects {
             if (originals == null) { // the sender does it, and reports the result
                 parts.secrets().keyChanged();
             }
+        } else if (command instanceof LogCommand.Forget(long revision)) {
+            parts.forgotten().decided(revision);
         } else if (command instanceof LogCommand.Compact(long revision) && originals == null) {
             parts.compaction().follow(revision);
         }

@@ -6,6 +6,7 @@ import dev.troupe.persistence.history.CompactionTimer;
 import dev.troupe.persistence.history.JournalHistory;
 import dev.troupe.persistence.history.SecretSweeper;
 import dev.troupe.persistence.journal.CommittedRow;
+import dev.troupe.persistence.journal.ForgottenNames;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,5 +22,6 @@ public record JournalParts(
         Consumer<List<CommittedRow>> committed,
         JournalHistory history,
         CompactionTimer compaction,
+        ForgottenNames forgotten,
         SecretSweeper secrets,
         NodeExit exit) {}

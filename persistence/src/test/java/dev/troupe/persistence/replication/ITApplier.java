@@ -6,6 +6,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.journal.NameEnd;
 import dev.troupe.persistence.journal.PendingRow;
 import dev.troupe.persistence.replication.state.AppliedEntry;
 import dev.troupe.persistence.replication.state.Applier;
@@ -17,6 +18,7 @@ import dev.troupe.persistence.replication.state.LogPosition;
 import dev.troupe.persistence.replication.state.LogRow;
 import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
@@ -40,6 +42,13 @@ class ITApplier {
     private static final String LAST_ROWS =
             "SELECT string_agg(persistence_id || ' ' || newest || ' ' || revision, ',' ORDER BY persistence_id)"
                     + " FROM (SELECT persistence_id, max(sequence_number) AS newest, max(ordering) AS revision FROM event_journal GROUP BY 1) last";
+
+    private static final String REMOVE_FORGOTTEN = """
+            WITH gone AS (
+              DELETE FROM event_journal old USING event_journal deletion, troupe_forgotten
+               WHERE old.persistence_id = deletion.persistence_id AND old.ordering <= deletion.ordering
+                 AND deletion.ordering <= revision AND substring(deletion.event_payload FROM 1 FOR 1) = 'D'::bytea)
+            SELECT ''""";
 
     private static final List<String> SENDERS = List.of("a", "b");
 
@@ -73,6 +82,63 @@ class ITApplier {
 
         assertThat(ends.get(0)).as("seed %d", seed).isEqualTo(ends.get(1));
         assertThat(expected).contains(Optional.empty(), Optional.of(Set.of()), Optional.of(Set.of(0)));
+    }
+
+    /** The trigger decides a batch without refusals, and {@link Applier} all others. One member removes forgotten rows at once. */
+    @Test
+    void forgottenNamesGiveTheSameResultsWithAndWithoutTheirRows() throws Exception {
+        List<GroupMember> members = List.of(GroupMember.admitted("a", "a", "a"));
+        DatabaseAddress first = TestDatabase.create();
+        DatabaseAddress second = TestDatabase.create();
+        try (Database keeping = new Database(() -> first, Duration.ofSeconds(20), 1);
+                Database removing = new Database(() -> second, Duration.ofSeconds(20), 1)) {
+            for (Database database : List.of(keeping, removing)) {
+                database.migrate(Duration.ofSeconds(60));
+                new LogPosition(0, -1, new GroupState("group", 1, 0, 0, 0, 0, members)).begin(database);
+            }
+            try (Applier one = new Applier(keeping);
+                    Applier other = new Applier(removing)) {
+                applyRandomLives(one, other, removing);
+                assertThat(one.position()).isEqualTo(other.position());
+            }
+        }
+    }
+
+    private void applyRandomLives(Applier one, Applier other, Database removing) throws Exception {
+        Map<String, NameEnd> ends = new HashMap<>();
+        long forgotten = 0;
+        for (int index = 0; index < 300; index++) {
+            long head = one.position().state().head();
+            LogCommand command = new LogCommand.Forget(head);
+            Set<Integer> refused = new HashSet<>();
+            if (index % 15 == 14) {
+                forgotten = head;
+            } else {
+                List<List<LogRow>> jobs = new ArrayList<>();
+                for (int job = 0, count = 1 + random.nextInt(2); job < count; job++) {
+                    ResourceKey key = new ResourceKey("configmaps", "default", job + "m" + random.nextInt(3));
+                    NameEnd end = ends.getOrDefault(key.name(), NameEnd.NONE);
+                    ChangeType type = ChangeType.values()[random.nextInt(3)];
+                    long number = random.nextBoolean() ? end.number() + 1 : head + 1;
+                    JournalEntry entry = Entries.creation(key, "v");
+                    entry = new JournalEntry(type, entry.event(), entry.object());
+                    jobs.add(List.of(LogRow.of(PendingRow.of(entry, number, "test", ""), RowCipher.NONE)));
+                    if (end.accepts(number, type == ChangeType.CREATED, forgotten)) {
+                        ends.put(key.name(), new NameEnd(++head, number, type == ChangeType.DELETED));
+                    } else {
+                        refused.add(job);
+                    }
+                }
+                command = new LogCommand.Append(jobs);
+            }
+            for (Applier applier : List.of(one, other)) {
+                assertThat(applier.apply(1, index, new LogEntry("a", 1, index + 1, command))
+                                .map(AppliedEntry::refusedJobs))
+                        .as("seed %d, entry %d", seed, index)
+                        .contains(refused);
+            }
+            execute(removing, REMOVE_FORGOTTEN);
+        }
     }
 
     /** @param expected receives the refused jobs of each entry; empty for a repetition */

@@ -53,6 +53,9 @@ class ITMembers {
     private static final String SECRET_ROWS =
             "SELECT event_ser_manifest FROM event_journal WHERE starts_with(persistence_id, 'secrets/') ORDER BY ordering";
 
+    private static final String FORGOTTEN_ROWS =
+            "SELECT ordering FROM event_journal WHERE persistence_id = 'configmaps/default/forgotten'";
+
     private final TestMembers members = new TestMembers();
 
     ITMembers() throws IOException {}
@@ -288,6 +291,28 @@ class ITMembers {
                             () -> channels.groupAt(address),
                             members.group("a").state().group()::equals);
         }
+    }
+
+    @Test
+    @Order(7)
+    void allMembersForgetADeletedNameAtTheSameEntry() throws Exception {
+        TestNode node = members.node("a");
+        node.put(map("forgotten"), "first life");
+        node.delete(map("forgotten"));
+        long mark = node.put(map("mark"), "x").revision();
+        await().atMost(TestMembers.PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            node.persistence().history().compact(mark);
+            node.persistence().forgetting().run();
+            assertThat(members.query("a", FORGOTTEN_ROWS)).isEmpty();
+        });
+        assertThat(members.query("b", FORGOTTEN_ROWS))
+                .as("b has not removed it yet")
+                .isNotEmpty();
+
+        members.node("b").put(map("forgotten"), "second life");
+
+        assertThat(value("c", map("forgotten"))).isEqualTo("second life");
+        assertThat(members.differences("c", 3)).isEmpty();
     }
 
     @Test

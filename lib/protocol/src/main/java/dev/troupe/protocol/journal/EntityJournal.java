@@ -8,7 +8,7 @@ public interface EntityJournal {
     String JOURNAL_PLUGIN = "troupe.journal";
 
     /** The snapshot store. Its snapshot is the {@link ObjectState} after the last entry. */
-    String SNAPSHOT_PLUGIN = "troupe.snapshot-store";
+    String SNAPSHOT_PLUGIN = "troupe.object-store";
 
     /**
      * Lets the next recovery of an entity find nothing without a query, if nothing in this node's memory speaks against

@@ -4,7 +4,9 @@ import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.Migrations;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.EntrySerializer;
+import dev.troupe.persistence.journal.ForgottenNames;
 import dev.troupe.persistence.journal.JournalReader;
+import dev.troupe.persistence.journal.NameEnd;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -39,8 +41,10 @@ public final class Applier implements AutoCloseable {
                      WITH ORDINALITY AS r(id, seq, writer, written, adapter, serializer, manifest, payload, n))
             """ + LogPosition.INSERT;
 
-    private static final String HIGHEST = "SELECT name, (SELECT max(sequence_number) FROM event_journal"
-            + " WHERE persistence_id = name) FROM unnest(?::text[]) AS name";
+    private static final String ENDS = """
+            SELECT name, last.* FROM unnest(?::text[]) AS name CROSS JOIN LATERAL (
+              SELECT ordering, sequence_number, substring(event_payload FROM 1 FOR 1) = 'D'::bytea FROM event_journal
+               WHERE persistence_id = name ORDER BY sequence_number DESC LIMIT 1) last""";
 
     private final Connection connection;
     private volatile LogPosition position;
@@ -103,6 +107,8 @@ public final class Applier implements AutoCloseable {
             RowCipher.addNewest(connection, key.id(), key.wrapped(), Instant.ofEpochMilli(key.createdMillis()));
         } else if (command instanceof LogCommand.DeleteEvents(String persistenceId, long to)) {
             JournalReader.deleteEvents(connection, persistenceId, to);
+        } else if (command instanceof LogCommand.Forget(long revision)) {
+            ForgottenNames.advance(connection, revision);
         } else if (command instanceof LogCommand.FinishUpgrade(int schema)) {
             Migrations.finish(connection, schema);
         }
@@ -121,7 +127,7 @@ public final class Applier implements AutoCloseable {
                 }
             }
         }
-        Set<Integer> refused = refused(jobs, highest(all));
+        Set<Integer> refused = refused(jobs, ends(all), ForgottenNames.read(connection));
         insert(at, AppliedEntry.without(refused, jobs));
         return refused;
     }
@@ -130,21 +136,23 @@ public final class Applier implements AutoCloseable {
         return row.serializerId() == EntrySerializer.IDENTIFIER;
     }
 
-    /** Compaction keeps the highest row of each name, so the result does not depend on how far this member has compacted. */
-    private static Set<Integer> refused(List<List<LogRow>> jobs, Map<String, Long> highest) {
+    /** The result does not depend on how far this member has compacted: it keeps the highest row of each name that is not forgotten. */
+    private static Set<Integer> refused(List<List<LogRow>> jobs, Map<String, NameEnd> ends, long forgotten) {
         Set<Integer> refused = new HashSet<>();
         // Later writes of a stale entity must not be stored without its earlier ones.
         Set<String> stale = new HashSet<>();
         for (int job = 0; job < jobs.size(); job++) {
             String id = jobs.get(job).getFirst().persistenceId();
-            long last = highest.getOrDefault(id, 0L);
+            NameEnd last = ends.getOrDefault(id, NameEnd.NONE);
             boolean follows = !stale.contains(id);
             for (LogRow row : jobs.get(job)) {
-                follows &= isOfObject(row) ? row.sequenceNumber() == last + 1 : row.sequenceNumber() > last;
-                last = row.sequenceNumber();
+                follows &= isOfObject(row)
+                        ? last.accepts(row.sequenceNumber(), beginsWith(row, 'C'), forgotten)
+                        : row.sequenceNumber() > last.number();
+                last = new NameEnd(Long.MAX_VALUE, row.sequenceNumber(), beginsWith(row, 'D'));
             }
             if (follows) {
-                highest.put(id, last);
+                ends.put(id, last);
             } else {
                 stale.add(id);
                 refused.add(job);
@@ -153,17 +161,23 @@ public final class Applier implements AutoCloseable {
         return refused;
     }
 
-    private Map<String, Long> highest(List<LogRow> rows) throws SQLException {
-        Map<String, Long> highest = new HashMap<>();
-        try (PreparedStatement query = connection.prepareStatement(HIGHEST)) {
+    private static boolean beginsWith(LogRow row, char type) {
+        return row.payload().length > 0 && row.payload()[0] == type;
+    }
+
+    private Map<String, NameEnd> ends(List<LogRow> rows) throws SQLException {
+        Map<String, NameEnd> ends = new HashMap<>();
+        try (PreparedStatement query = connection.prepareStatement(ENDS)) {
             query.setArray(1, column("text", rows, LogRow::persistenceId, String[]::new));
             try (ResultSet result = query.executeQuery()) {
                 while (result.next()) {
-                    highest.put(result.getString(1), result.getLong(2));
+                    ends.put(
+                            result.getString(1),
+                            new NameEnd(result.getLong(2), result.getLong(3), result.getBoolean(4)));
                 }
             }
         }
-        return highest;
+        return ends;
     }
 
     private void insert(LogPosition at, List<LogRow> rows) throws SQLException {

@@ -27,6 +27,7 @@ public final class DatabaseCopy implements AutoCloseable {
             "snapshot",
             "live_object",
             "troupe_history",
+            "troupe_forgotten",
             "troupe_restoration",
             "troupe_secret_key",
             "finished_upgrade",

@@ -79,7 +79,11 @@ public record GroupState(
                         new GroupState(group, epoch, head, hash, Math.max(compacted, revision), finished, members);
                     case LogCommand.FinishUpgrade(int schema) ->
                         new GroupState(group, epoch, head, hash, compacted, Math.max(finished, schema), members);
-                    case LogCommand.Append _, LogCommand.AddKey _, LogCommand.DeleteEvents _, LogCommand.Fill _ -> this;
+                    case LogCommand.Append _,
+                            LogCommand.AddKey _,
+                            LogCommand.DeleteEvents _,
+                            LogCommand.Forget _,
+                            LogCommand.Fill _ -> this;
                 });
     }
 

@@ -36,6 +36,9 @@ public sealed interface LogCommand {
     /** History before this revision may be deleted. Each member does that at its own pace. */
     record Compact(long revision) implements LogCommand {}
 
+    /** Deletions up to this revision count as gone. Each member removes their rows at its own pace. */
+    record Forget(long revision) implements LogCommand {}
+
     /** A new key for Secrets, encrypted as in the database. */
     record AddKey(String id, byte[] wrapped, long createdMillis) implements LogCommand {}
 
