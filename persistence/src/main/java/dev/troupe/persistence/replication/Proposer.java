@@ -26,6 +26,9 @@ final class Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(Proposer.class);
     private static final long ANSWER_MILLIS = 1000;
 
+    /** An entry gets that time again for each such part. Otherwise its copies would pile up in the log of a busy leader. */
+    private static final int BYTES_OF_AN_ANSWER = 512 * 1024;
+
     /** A new leader needs a moment before it takes commands. */
     private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
@@ -82,12 +85,13 @@ final class Proposer {
             own = ++attempt;
         }
         if (open != null) {
-            toLeader.apply(open.entry(), timeout).whenComplete((_, failure) -> {
-                if (failure != null) {
-                    LOG.debug("command {} is sent again: {}", open.number(), Failures.text(failure));
-                    SOON.execute(() -> repeat(own));
-                }
-            });
+            toLeader.apply(open.entry(), timeout.multipliedBy(1L + open.entry().length / BYTES_OF_AN_ANSWER))
+                    .whenComplete((_, failure) -> {
+                        if (failure != null) {
+                            LOG.debug("command {} is sent again: {}", open.number(), Failures.text(failure));
+                            SOON.execute(() -> repeat(own));
+                        }
+                    });
         }
     }
 
