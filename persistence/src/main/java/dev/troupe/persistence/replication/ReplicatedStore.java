@@ -24,6 +24,9 @@ final class ReplicatedStore implements BatchStore {
     /** Longer than an election, so that clients notice nothing of one. */
     static final long PATIENCE_MILLIS = 4000;
 
+    /** A large row gets that time again for each such part. */
+    private static final int PATIENCE_BYTES = 2 << 20;
+
     /** Batches above this size are split, so that they do not delay heartbeats. */
     private static final int PART_BYTES = 1 << 20;
 
@@ -102,9 +105,11 @@ final class ReplicatedStore implements BatchStore {
         }
         CompletableFuture<AppliedEntry> open = proposer.propose(
                 new LogCommand.Append(rows), jobs.stream().map(WriteJob::rows).toList());
+        long bytes =
+                rows.stream().flatMap(List::stream).mapToLong(LogRow::bytes).sum();
         AppliedEntry applied;
         try {
-            applied = open.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            applied = open.get(patience.toNanos() * (1 + bytes / PATIENCE_BYTES), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException late) {
             overdue = open;
             WriteJob.fail(jobs, unavailable(true));

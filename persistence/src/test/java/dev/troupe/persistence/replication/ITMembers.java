@@ -24,7 +24,6 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -52,6 +52,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ITMembers {
     private static final String SECRET_ROWS =
             "SELECT event_ser_manifest FROM event_journal WHERE starts_with(persistence_id, 'secrets/') ORDER BY ordering";
+
+    private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
 
     private static final String FORGOTTEN_ROWS =
             "SELECT ordering FROM event_journal WHERE persistence_id = 'configmaps/default/forgotten'";
@@ -356,13 +358,17 @@ class ITMembers {
         assertThat(members.group(survivor).canSpare(members.group(lost.get(1)).self()))
                 .isFalse();
         long acknowledged = node.put(map("acknowledged"), "x").revision();
-        int port = members.settings(lost.get(1)).port();
-        // Its Raft server ends first, so the leader still leads when the write comes.
-        CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> members.stop(lost.get(1)));
-        await().pollInterval(Duration.ofMillis(10)).until(() -> TestMembers.isFree(port));
+        // Not by a stop, which can take so long that the leader steps down before the write comes.
+        CodeInjectionForTesting.put(APPEND_ENTRIES, (_, _, _) -> {
+            throw new IllegalStateException("the test lets no follower take entries");
+        });
         CompletableFuture<Void> undecided =
                 node.append(Entries.creation(map("uncommitted"), "x"), 1).toCompletableFuture();
-        stopping.join();
+        try {
+            members.stop(lost.get(1));
+        } finally {
+            CodeInjectionForTesting.remove(APPEND_ENTRIES);
+        }
 
         assertThatThrownBy(undecided::join)
                 .cause()

@@ -101,7 +101,7 @@ final class TestMembers implements AutoCloseable {
         ports.remove(name);
     }
 
-    static boolean isFree(int port) {
+    private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.isBound();
         } catch (IOException taken) {
