@@ -22,6 +22,7 @@ import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.history.HistoryHandler;
 import dev.troupe.apiserver.history.HistoryParts;
 import dev.troupe.apiserver.history.HistoryRoute;
+import dev.troupe.apiserver.history.KeptRoute;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.node.NodeClients;
@@ -172,6 +173,7 @@ final class Wiring {
         Map<String, HistoryRoute> routes = new HashMap<>();
         routes.put("get at", new MomentRoute(parts));
         routes.put("get blame", new BlameRoute(parts));
+        routes.put("get kept", new KeptRoute(parts));
         routes.put("get why", new WhyRoute(parts));
         routes.put("post policy-trial", new PolicyTrialRoute(parts));
         routes.put("post plan", new PlanRoute(parts));

@@ -8,6 +8,7 @@ import dev.troupe.protocol.history.CompactionResult;
 import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.JournalRows;
+import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
@@ -43,6 +44,12 @@ public final class FakeHistory implements ClusterHistory {
     final List<RevisionRange> asked = new ArrayList<>();
     final List<VerificationError> differences = new ArrayList<>();
     volatile boolean brokenBackup;
+    public volatile KeptContent kept = KeptContent.NONE;
+
+    @Override
+    public KeptContent kept() {
+        return kept;
+    }
 
     @Override
     public JournalRange extent() {

@@ -21,6 +21,7 @@ import dev.troupe.cli.command.ImageCommand;
 import dev.troupe.cli.command.InitCommand;
 import dev.troupe.cli.command.JoinCommand;
 import dev.troupe.cli.command.JvmOptionsCommand;
+import dev.troupe.cli.command.KeptCommand;
 import dev.troupe.cli.command.KubeCommand;
 import dev.troupe.cli.command.KubectlCommand;
 import dev.troupe.cli.command.LogLevelCommand;
@@ -87,6 +88,7 @@ public sealed class Main implements Runnable {
                 HistoryCommand.class,
                 AtCommand.class,
                 UndoCommand.class,
+                KeptCommand.class,
                 BlameCommand.class,
                 WhyCommand.class,
                 PlanCommand.class,

@@ -128,7 +128,14 @@ public final class Persistence implements Extension {
                 feed::head);
         this.journal = new JournalHints(recovery, writer);
         this.history = new JournalHistory(
-                new ObjectStories(system, cipher), database, reader, cipher, feed, settings.history(), writer::waiting);
+                new ObjectStories(system, cipher),
+                database,
+                reader,
+                cipher,
+                feed,
+                settings.history(),
+                settings.keep(),
+                writer::waiting);
         this.secrets = history.sweeper();
         this.forgetting = new Forgetting(
                 database, forgotten, this::forget, settings.history().batchRows());

@@ -5,6 +5,8 @@ import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.persistence.feed.FeedSettings;
 import dev.troupe.persistence.history.HistorySettings;
+import dev.troupe.persistence.history.KeptSecrets;
+import dev.troupe.protocol.history.KeepTimes;
 import java.time.Duration;
 
 /**
@@ -19,6 +21,7 @@ import java.time.Duration;
  * @param maxBatchRows the maximum number of rows in a transaction
  * @param secretsKeyFile a private key in PEM that all control nodes have; empty if Secrets are not encrypted
  * @param loadRows the number of rows before the head to load at the start, so that watches can resume after a restart
+ * @param keep the section {@code troupe.keep-deleted}
  */
 public record PersistenceSettings(
         String database,
@@ -32,7 +35,8 @@ public record PersistenceSettings(
         String secretsKeyFile,
         EmbeddedSettings embedded,
         FeedSettings feed,
-        HistorySettings history) {
+        HistorySettings history,
+        KeepTimes keep) {
     private static final String EMBEDDED = "embedded";
 
     public PersistenceSettings {
@@ -46,6 +50,7 @@ public record PersistenceSettings(
     /** @param root the whole configuration, with the section {@code troupe.persistence} */
     public static PersistenceSettings from(Config root) {
         Config config = root.getConfig("troupe.persistence");
+        HistorySettings history = HistorySettings.from(config.getConfig("history"));
         return new PersistenceSettings(
                 config.getString("database"),
                 config.getString("user"),
@@ -58,7 +63,8 @@ public record PersistenceSettings(
                 config.getString("secrets-key-file"),
                 EmbeddedSettings.from(config.getConfig("embedded")),
                 FeedSettings.from(config.getConfig("feed")),
-                HistorySettings.from(config.getConfig("history")));
+                history,
+                KeptSecrets.times(root, history.retention()));
     }
 
     /** Without the password, for logs. */

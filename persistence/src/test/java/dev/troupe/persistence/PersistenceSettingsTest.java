@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.persistence.feed.FeedSettings;
 import dev.troupe.persistence.history.HistorySettings;
+import dev.troupe.protocol.history.KeepTimes;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,18 @@ class PersistenceSettingsTest {
                                 40,
                                 Duration.ofSeconds(60)),
                         new FeedSettings(20_000, 32L << 20, Duration.ofMillis(50), 128 << 10),
-                        new HistorySettings(Duration.ofDays(7), Duration.ofHours(1), 500)));
+                        new HistorySettings(Duration.ofDays(7), Duration.ofHours(1), 500),
+                        KeepTimes.NONE));
+    }
+
+    @Test
+    void refusesToKeepSecretsLongerThanTheHistory() {
+        assertThatThrownBy(() -> PersistenceSettings.from(ConfigFactory.parseString("troupe.keep-deleted.secrets = 8d")
+                        .withFallback(ConfigFactory.load())))
+                .hasMessageContaining("must not be longer than troupe.persistence.history.retention");
+        assertThatThrownBy(() -> PersistenceSettings.from(ConfigFactory.parseString("troupe.keep-deleted.volumes = -1s")
+                        .withFallback(ConfigFactory.load())))
+                .hasMessageContaining("troupe.keep-deleted.volumes must not be negative");
     }
 
     @Test

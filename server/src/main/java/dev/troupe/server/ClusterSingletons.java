@@ -16,6 +16,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
@@ -108,7 +109,9 @@ final class ClusterSingletons {
         started.once("custom-resource-definitions", DefinitionController.create(parts));
         started.once("job-pod-finalizers", OrphanedJobPods.create(parts));
         started.once("terminated-pods", TerminatedPods.create(parts, config));
-        started.once("persistent-volume-binder", PersistentVolumeBinder.create(parts));
+        started.once(
+                "persistent-volume-binder",
+                PersistentVolumeBinder.create(parts, config.getDuration(KeepTimes.VOLUMES)));
         started.once("volume-attachment", VolumeAttachmentController.create(parts));
         started.once("ephemeral-volume", EphemeralVolumeController.create(parts));
         started.once("volume-protection", VolumeProtection.create(parts));

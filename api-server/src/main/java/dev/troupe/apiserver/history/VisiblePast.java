@@ -7,6 +7,7 @@ import dev.troupe.authorization.Authorizer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.KeptSecret;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
@@ -105,11 +106,32 @@ public final class VisiblePast {
         return shows(entry.key(), entry.revision()) || (isPresent(entry.object()) && shows(entry.key(), feed.head()));
     }
 
-    /** The object's JSON text. Only administrators, who can also make a backup, see the content of a replaced Secret. */
+    /** The object's JSON text. Only administrators, who can also make a backup, see the content of a replaced Secret.
+     * For a deleted one that is kept, this reads the database. */
     public byte[] json(StoredObject object) {
-        return administrator || !object.key().resource().equals(Resources.SECRETS) || isPresent(object)
+        return administrator
+                        || !object.key().resource().equals(Resources.SECRETS)
+                        || isPresent(object)
+                        || isKeptForCaller(object)
                 ? object.json()
                 : Json.write(SecretContent.removed(object.tree()));
+    }
+
+    private boolean isKeptForCaller(StoredObject secret) {
+        return history.kept()
+                .secret(secret)
+                .filter(kept -> secret.revision() >= kept.lastVersion() && showsLastVersion(kept))
+                .isPresent();
+    }
+
+    /**
+     * Whether the caller, who may see a kept Secret, also gets its last content. Rights in its namespace are not enough: it
+     * may have been deleted so that they could be given.
+     */
+    public boolean showsLastVersion(KeptSecret kept) {
+        return administrator
+                || (!kept.deletedBy().isEmpty() && kept.deletedBy().equals(caller.user()))
+                || authorizer.rolesAllow(caller, "list", Resources.SECRETS, "", "");
     }
 
     private boolean isPresent(StoredObject object) {

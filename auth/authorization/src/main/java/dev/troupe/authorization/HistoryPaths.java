@@ -17,6 +17,7 @@ public final class HistoryPaths {
             "get diff",
             "get extent",
             "get blame",
+            "get kept",
             "get why",
             "post plan",
             "post policy-trial");

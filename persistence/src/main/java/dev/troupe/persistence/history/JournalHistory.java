@@ -19,6 +19,8 @@ import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.JournalRows;
+import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
@@ -69,6 +71,7 @@ public final class JournalHistory implements ClusterHistory {
     private final Compactor compactor;
     private final Readers readers = new Readers(READERS, WAITING_READERS, LONGEST_WAIT);
     private final KnownLifetimes lifetimes = new KnownLifetimes();
+    private final KeptSecrets kept;
     private volatile Replicas replicas = Replicas.NONE;
 
     /**
@@ -82,6 +85,7 @@ public final class JournalHistory implements ClusterHistory {
             RowCipher cipher,
             JournalFeed feed,
             HistorySettings settings,
+            KeepTimes keep,
             IntSupplier waitingWrites) {
         this.stories = stories;
         this.database = database;
@@ -89,6 +93,7 @@ public final class JournalHistory implements ClusterHistory {
         this.cipher = cipher;
         this.feed = feed;
         this.settings = settings;
+        this.kept = new KeptSecrets(database, reader, keep);
         this.compactor = new Compactor(database, reader, settings.batchRows(), waitingWrites);
     }
 
@@ -263,6 +268,7 @@ public final class JournalHistory implements ClusterHistory {
     @Override
     public CompactionResult compact(long revision) {
         reading(snapshot -> revisionAt(snapshot, new PointInTime.Revision(revision)));
+        kept.requireNoneUpTo(revision);
         replicas.compact(revision);
         return compactHere(revision);
     }
@@ -306,11 +312,16 @@ public final class JournalHistory implements ClusterHistory {
 
     /** Converts the rows of Secrets, from the next start of this node on. */
     public SecretSweeper sweeper() {
-        return new SecretSweeper(this::sweep);
+        return new SecretSweeper(this::sweep, kept.times().secrets());
     }
 
     private SecretSweep sweep() {
-        return new SecretSweep(database, reader, cipher);
+        return new SecretSweep(database, reader, cipher, kept.times().secrets());
+    }
+
+    @Override
+    public KeptContent kept() {
+        return kept;
     }
 
     @Override

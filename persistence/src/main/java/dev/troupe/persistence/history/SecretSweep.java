@@ -16,22 +16,23 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Converts stored rows of Secrets to their wanted form. Rows of existing Secrets are encrypted with the newest key. Rows
- * up to a deletion contain who changed the Secret and when, but not its content. An interrupted sweep can be repeated.
+ * up to a deletion contain who changed the Secret and when, but not its content, unless that is still kept. An interrupted
+ * sweep can be repeated.
  */
 final class SecretSweep {
-    private static final String COLUMNS = "SELECT ordering, persistence_id, event_ser_manifest,"
-            + " substring(event_payload FROM 1 FOR 1) = 'D'::bytea FROM event_journal WHERE ";
+    static final String COLUMNS = "SELECT ordering, persistence_id, event_ser_manifest,"
+            + " substring(event_payload FROM 1 FOR 1) = 'D'::bytea, write_timestamp, sequence_number FROM event_journal WHERE ";
     /** From the newest row on, so that a deletion comes before the rows that it affects. */
-    private static final String ALL = COLUMNS
+    static final String ALL = COLUMNS
             + "starts_with(persistence_id, 'secrets/') AND event_ser_id = ? AND ordering < ? ORDER BY ordering DESC LIMIT ?";
 
     private static final String NAMED =
@@ -42,13 +43,19 @@ final class SecretSweep {
     private final Database database;
     private final JournalReader reader;
     private final RowCipher cipher;
-    private final Set<String> deleted = new HashSet<>();
+    private final SecretExpiry expiry;
     private long converted;
 
-    SecretSweep(Database database, JournalReader reader, RowCipher cipher) {
+    SecretSweep(Database database, JournalReader reader, RowCipher cipher, Duration keep) {
         this.database = database;
         this.reader = reader;
         this.cipher = cipher;
+        this.expiry = new SecretExpiry(keep, Instant.now());
+    }
+
+    /** The deleted Secrets that this sweep has spared, and when each needs the next one. */
+    Map<String, Instant> kept() {
+        return expiry.kept();
     }
 
     /** Converts the rows of all Secrets. Returns how many it converted. */
@@ -75,7 +82,7 @@ final class SecretSweep {
                         while (result.next()) {
                             rows++;
                             before[0] = result.getLong(1);
-                            boolean erase = isDeleted(result.getString(2), result.getBoolean(4));
+                            boolean erase = expiry.erases(header(result));
                             String manifest = result.getString(3);
                             if (erase ? !manifest.equals(EntryCodec.ERASED) : !cipher.isCurrent(manifest)) {
                                 outdated.put(before[0], erase);
@@ -90,11 +97,14 @@ final class SecretSweep {
         return converted;
     }
 
-    private boolean isDeleted(String persistenceId, boolean deletion) {
-        if (deletion) {
-            deleted.add(persistenceId);
-        }
-        return deleted.contains(persistenceId);
+    /** Reads the {@link #COLUMNS}. */
+    static SecretExpiry.Header header(ResultSet row) throws SQLException {
+        return new SecretExpiry.Header(
+                row.getLong(1),
+                row.getString(2),
+                Instant.ofEpochMilli(row.getLong(5)),
+                row.getBoolean(4),
+                row.getString(3).equals(EntryCodec.ERASED));
     }
 
     /**
@@ -105,17 +115,29 @@ final class SecretSweep {
     private void convert(Connection connection, Map<Long, Boolean> rows) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(UPDATE)) {
             for (Map.Entry<Long, Boolean> row : rows.entrySet()) {
-                for (JournalReader.Stored stored : reader.stored(connection, row.getKey())) {
-                    RowCipher.Stored wanted = wanted(stored.row(), row.getValue());
-                    update.setString(1, wanted.manifest());
-                    update.setBytes(2, wanted.payload());
-                    update.setLong(3, row.getKey());
-                    update.setString(4, stored.manifest());
-                    update.executeUpdate();
-                    converted++;
+                boolean done = false;
+                while (!done) {
+                    done = convert(connection, update, row.getKey(), row.getValue());
                 }
             }
         }
+    }
+
+    /** Returns false if another sweep has changed the row meanwhile, for example for a new key. */
+    private boolean convert(Connection connection, PreparedStatement update, long revision, boolean erase)
+            throws SQLException {
+        List<JournalReader.Stored> found = reader.stored(connection, revision);
+        if (found.isEmpty() || found.getFirst().manifest().equals(EntryCodec.ERASED)) {
+            return true;
+        }
+        RowCipher.Stored wanted = wanted(found.getFirst().row(), erase);
+        update.setString(1, wanted.manifest());
+        update.setBytes(2, wanted.payload());
+        update.setLong(3, revision);
+        update.setString(4, found.getFirst().manifest());
+        int changed = update.executeUpdate();
+        converted += changed;
+        return changed > 0;
     }
 
     private RowCipher.Stored wanted(Row row, boolean erase) {

@@ -3,21 +3,29 @@ package dev.troupe.persistence.history;
 import dev.troupe.api.Failures;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.CommittedRow;
+import dev.troupe.protocol.history.SecretErasure;
 import dev.troupe.protocol.journal.ChangeType;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a {@link SecretSweep} of all Secrets at the start, and one of deleted Secrets after this node has committed their
- * deletion.
+ * deletion. A Secret that is kept gets another one when its time is over.
  */
 public final class SecretSweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SecretSweeper.class);
@@ -27,19 +35,38 @@ public final class SecretSweeper implements AutoCloseable {
 
     private static final long RETRY_SECONDS = 60;
 
+    private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
+
     private final Supplier<SecretSweep> sweeps;
     private final Set<String> deleted = new HashSet<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("troupe-secrets").factory());
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("troupe-secrets").factory());
 
-    SecretSweeper(Supplier<SecretSweep> sweeps) {
+    /** When the times of kept Secrets end. Only the thread uses it. */
+    private final Map<String, Instant> kept = new HashMap<>();
+
+    private @Nullable Future<?> nextExpiry;
+    private boolean isOrdered;
+
+    /** @param keep how long deleted Secrets are kept */
+    SecretSweeper(Supplier<SecretSweep> sweeps, Duration keep) {
         this.sweeps = sweeps;
+        thread.setRemoveOnCancelPolicy(true);
         thread.execute(this::sweepAll);
+        if (keep.isPositive()) {
+            // On a database that all share, the node that has committed a deletion may be gone when its time ends.
+            long interval = Math.clamp(keep.toSeconds(), SHORTEST_INTERVAL.toSeconds(), LONGEST_INTERVAL.toSeconds());
+            thread.scheduleWithFixedDelay(this::sweepAll, interval, interval, TimeUnit.SECONDS);
+        }
     }
 
     private void sweepAll() {
         try {
-            long converted = sweeps.get().run();
+            SecretSweep sweep = sweeps.get();
+            long converted = sweep.run();
+            kept.clear();
+            awaitExpiry(sweep);
             if (converted > 0) {
                 LOG.info("encrypted Secrets, or removed the contents of deleted ones: {} rows", converted);
             }
@@ -63,10 +90,26 @@ public final class SecretSweeper implements AutoCloseable {
     /** Receives the rows that this node has stored. */
     public void committed(List<CommittedRow> rows) {
         for (CommittedRow row : rows) {
-            if (deletesSecret(row)) {
+            if (SecretErasure.isOrder(row.persistenceId())) {
+                ordered();
+            } else if (deletesSecret(row)) {
                 deleted(row.persistenceId());
             }
         }
+    }
+
+    private synchronized void ordered() {
+        if (!isOrdered && !thread.isShutdown()) {
+            isOrdered = true;
+            thread.schedule(this::sweepOrdered, DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void sweepOrdered() {
+        synchronized (this) {
+            isOrdered = false;
+        }
+        sweepAll();
     }
 
     private synchronized void deleted(String persistenceId) {
@@ -83,10 +126,40 @@ public final class SecretSweeper implements AutoCloseable {
     }
 
     private void sweepDeleted() {
+        sweep(takeDeleted());
+    }
+
+    private void sweepExpired() {
+        Instant now = Instant.now();
+        sweep(kept.entrySet().stream()
+                .filter(secret -> !secret.getValue().isAfter(now))
+                .map(Map.Entry::getKey)
+                .toList());
+    }
+
+    private void sweep(Collection<String> persistenceIds) {
         try {
-            sweeps.get().run(takeDeleted());
+            SecretSweep sweep = sweeps.get();
+            if (!persistenceIds.isEmpty()) {
+                sweep.run(persistenceIds);
+            }
+            persistenceIds.forEach(kept::remove);
+            awaitExpiry(sweep);
         } catch (SQLException | RuntimeException e) {
             retry(e);
+        }
+    }
+
+    private synchronized void awaitExpiry(SecretSweep last) {
+        kept.putAll(last.kept());
+        if (nextExpiry != null) {
+            nextExpiry.cancel(false);
+            nextExpiry = null;
+        }
+        if (!kept.isEmpty() && !thread.isShutdown()) {
+            Duration rest = Duration.between(Instant.now(), Collections.min(kept.values()));
+            nextExpiry = thread.schedule(
+                    this::sweepExpired, Math.max(0, rest.toMillis()) + DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -22,6 +22,7 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.SecretErasure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -151,6 +152,22 @@ class ITMembers {
         assertThat(value("c", map("largest")).length()).isEqualTo(RaftOptions.MAX_ENTRY_BYTES - 1000);
     }
 
+    /** A deleted Secret is kept until one member gets the order to erase it. */
+    private void eraseOnAllThatRun(long deletion) {
+        await().atMost(TestMembers.PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                members.node("b").persistence().history().kept().secrets(""))
+                        .hasSize(1));
+        members.node("a").put(SecretErasure.of(deletion), "");
+        members.node("a").delete(SecretErasure.of(deletion));
+        for (String name : List.of("a", "b")) {
+            await().atMost(TestMembers.PATIENCE)
+                    .untilAsserted(() -> assertThat(members.query(name, SECRET_ROWS))
+                            .filteredOn(EntryCodec.ERASED::equals)
+                            .hasSize(4));
+        }
+    }
+
     @Test
     @Order(3)
     void aMemberThatWasAwayDuringAPurgeCopiesADatabase() throws Exception {
@@ -158,7 +175,7 @@ class ITMembers {
         node.put(secret("deleted"), "hunter2");
         members.stop("c");
         node.put(map("meanwhile"), "one");
-        node.delete(secret("deleted"));
+        eraseOnAllThatRun(node.delete(secret("deleted")).revision());
         assertThat(node.persistence().history().rotateSecretKey()).isPositive();
         node.put(secret("late"), "hunter3");
         long compacted = node.put(map("meanwhile"), "two").revision();
@@ -187,7 +204,7 @@ class ITMembers {
         assertThat(members.node("c").persistence().history().extent().compacted())
                 .isEqualTo(compacted);
         List<String> rows = members.query("a", SECRET_ROWS);
-        assertThat(rows).contains(EntryCodec.ERASED).hasSize(3);
+        assertThat(rows).contains(EntryCodec.ERASED).hasSize(4);
         for (String name : List.of("b", "c")) {
             await().untilAsserted(
                             () -> assertThat(members.query(name, SECRET_ROWS)).isEqualTo(rows));

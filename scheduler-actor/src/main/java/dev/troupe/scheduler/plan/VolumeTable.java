@@ -99,6 +99,7 @@ public final class VolumeTable {
         StorageClass storageClass = classOf(claim);
         return !claim.bound()
                 && claim.volumeName().isEmpty()
+                && !claim.awaitsKeptVolume()
                 && storageClass != null
                 && storageClass.waitsForConsumer();
     }

@@ -12,6 +12,7 @@ import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.KeptVolume;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeAnnotations;
@@ -113,6 +114,28 @@ final class BindingWriter {
 
     CompletionStage<ReconcileResult> delete(StoredObject object) {
         return ReconcileResult.of(writer.delete(object.key(), object.header().uid()));
+    }
+
+    CompletionStage<ReconcileResult> deleteUnchanged(Volume volume) {
+        return ReconcileResult.of(writer.deleteUnchanged(volume.object()));
+    }
+
+    /** @param changes as in a merge patch */
+    CompletionStage<ReconcileResult> annotate(Volume volume, ObjectNode changes) {
+        ObjectNode patch = patch(volume.object());
+        annotations(patch).setAll(changes);
+        return ReconcileResult.of(writer.merge(volume.object().key(), patch));
+    }
+
+    /** Reserves a kept volume for a new claim, and ends its time. */
+    CompletionStage<ReconcileResult> giveBack(Volume volume, Claim claim) {
+        ObjectNode patch = patch(volume.object());
+        annotations(patch).putNull(KeptVolume.SINCE).putNull(KeptVolume.UNTIL);
+        patch.putObject("spec").set("claimRef", NewVolume.reference(claim));
+        return ReconcileResult.of(writer.merge(volume.object().key(), patch).thenApply(written -> {
+            event(claim, "Normal", "VolumeRestored", "Got back the kept volume " + volume.name());
+            return written;
+        }));
     }
 
     CompletionStage<ReconcileResult> expand(Volume volume, Claim claim) {

@@ -10,11 +10,13 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.KeptVolume;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.storage.plan.VolumeHolder;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,20 +37,27 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     private final HelperPods helpers;
     private final VolumeProvisioner provisioner;
     private final VolumeReclaimer reclaimer;
+    private final KeptVolumes kept;
     private final Map<ResourceKey, Claim> claims = new HashMap<>();
     private final Map<String, Volume> volumes = new TreeMap<>();
     private final Map<String, StorageClass> classes = new HashMap<>();
     private final Map<String, StorageNode> nodes = new TreeMap<>();
 
-    private PersistentVolumeBinder(Controller.Context context) {
+    private PersistentVolumeBinder(Controller.Context context, Duration keep) {
         this.writer = new BindingWriter(context);
         this.helpers = new HelperPods(context.clock(), writer);
         this.provisioner = new VolumeProvisioner(writer, helpers, nodes);
-        this.reclaimer = new VolumeReclaimer(writer, helpers);
+        this.kept = new KeptVolumes(context, writer, keep);
+        this.reclaimer = new VolumeReclaimer(writer, helpers, kept);
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {
-        return ReconcileLoop.create(context, new PersistentVolumeBinder(context));
+        return create(context, Duration.ZERO);
+    }
+
+    /** @param keep how long local volumes stay after the deletion of their claims */
+    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, Duration keep) {
+        return ReconcileLoop.create(context, new PersistentVolumeBinder(context, keep));
     }
 
     @Override
@@ -104,8 +113,14 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
             queueClaim(before, queue);
         }
         queueClaim(volume, queue);
-        if (!deleted && volume.claim() == null && volume.phase().equals("Available")) {
+        if (deleted) {
+            kept.forget(volume);
+        } else if (volume.claim() == null && volume.phase().equals("Available")) {
             queuePending(queue);
+        } else if (KeptVolume.of(volume).isPresent()) {
+            claims.values().stream()
+                    .filter(Claim::awaitsKeptVolume)
+                    .forEach(claim -> queue.accept(claim.object().key()));
         }
     }
 
@@ -121,6 +136,7 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
         Claim claim = Claim.of(object);
         if (deleted) {
             claims.remove(object.key());
+            kept.claimDeleted(claim, volumes.get(claim.volumeName()));
             queue.accept(ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, NewVolume.name(claim)));
         } else {
             claims.put(object.key(), claim);
@@ -149,6 +165,14 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
         }
         if (claim.object().header().terminating() && !claim.bound()) {
             return ReconcileResult.nothing();
+        }
+        if (claim.awaitsKeptVolume()) {
+            return volumes.values().stream()
+                    .filter(volume ->
+                            volume.isFor(claim) && !volume.object().header().terminating())
+                    .findFirst()
+                    .map(volume -> bind(claim, volume))
+                    .orElseGet(() -> kept.giveBack(claim, volumes.values()));
         }
         return claim.bound() ? reconcileBound(claim) : reconcilePending(claim);
     }
@@ -250,6 +274,10 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
         Volume.ClaimReference reference = volume.claim();
         if (reference == null || reference.uid().isEmpty()) {
             return writer.reserve(volume, claim);
+        }
+        Optional<CompletionStage<ReconcileResult>> noted = kept.noteUse(volume, claim);
+        if (noted.isPresent()) {
+            return noted.get();
         }
         if (!volume.phase().equals("Bound")) {
             JsonNode tree = volume.object().view();

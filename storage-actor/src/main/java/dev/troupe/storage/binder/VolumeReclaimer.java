@@ -31,8 +31,10 @@ final class VolumeReclaimer {
 
     private final BindingWriter writer;
     private final HelperPods helpers;
+    private final KeptVolumes kept;
 
-    VolumeReclaimer(BindingWriter writer, HelperPods helpers) {
+    VolumeReclaimer(BindingWriter writer, HelperPods helpers, KeptVolumes kept) {
+        this.kept = kept;
         this.writer = writer;
         this.helpers = helpers;
     }
@@ -47,7 +49,7 @@ final class VolumeReclaimer {
         return switch (volume.policy()) {
             case "Delete" -> delete(volume);
             case "Recycle" -> recycle(volume);
-            default -> ReconcileResult.nothing();
+            default -> kept.retain(volume);
         };
     }
 
@@ -74,7 +76,7 @@ final class VolumeReclaimer {
     /** The node removes a local folder when the volume is gone. Other provisioners delete their volumes themselves. */
     private CompletionStage<ReconcileResult> delete(Volume volume) {
         if (volume.provisioner().equals(LocalVolumes.DRIVER)) {
-            return writer.delete(volume.object());
+            return kept.keepOrDelete(volume);
         }
         JsonNode spec = volume.object().tree().path("spec");
         if (volume.provisioner().equals(NfsVolumes.PROVISIONER)) {

@@ -95,7 +95,7 @@ public interface ClusterHistory {
 
     /**
      * Deletes the rows that are not needed for the state at a revision and for later changes. Writes continue
-     * meanwhile. Fails with 429 while another run is in progress.
+     * meanwhile. Fails with 429 while another run is in progress, and with 409 if a kept Secret would be lost.
      *
      * @param revision at most the newest one; for an already compacted revision the call only finishes an interrupted
      *     run
@@ -105,6 +105,11 @@ public interface ClusterHistory {
     /** The control nodes that replicate the journal; empty if they share one database. Needs no majority. */
     default Optional<JournalMembers> members() {
         return Optional.empty();
+    }
+
+    /** What is kept of deleted objects. */
+    default KeptContent kept() {
+        return KeptContent.NONE;
     }
 
     /** The keys that encrypt Secrets in the database and in backups, by their ids. */

@@ -7,6 +7,7 @@ import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.KeptVolume;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param volumeName its volume; empty for none
  * @param bound whether binding was completed before
  * @param selectedNode the node of its first pod; empty before the scheduler has selected it
+ * @param restores the uid of a deleted claim whose kept volume it wants; empty for none
  */
 public record Claim(
         StoredObject object,
@@ -36,7 +38,8 @@ public record Claim(
         String volumeName,
         boolean bound,
         String selectedNode,
-        String phase) {
+        String phase,
+        String restores) {
 
     public static Claim of(StoredObject object) {
         JsonNode tree = object.tree();
@@ -55,12 +58,18 @@ public record Claim(
                 Json.text(spec, "volumeName"),
                 metadata.annotations().containsKey(VolumeAnnotations.BIND_COMPLETED),
                 metadata.annotation(VolumeAnnotations.SELECTED_NODE),
-                Json.text(tree.path("status"), "phase"));
+                Json.text(tree.path("status"), "phase"),
+                metadata.annotation(KeptVolume.RESTORE));
     }
 
     static String volumeMode(JsonNode spec) {
         String mode = Json.text(spec, "volumeMode");
         return mode.isEmpty() ? "Filesystem" : mode;
+    }
+
+    /** Whether it takes no other volume than that of a deleted claim, and does not have it yet. */
+    public boolean awaitsKeptVolume() {
+        return !restores.isEmpty() && volumeName.isEmpty();
     }
 
     public String className(String otherwise) {

@@ -1,0 +1,19 @@
+package dev.troupe.protocol.history;
+
+import java.time.Duration;
+
+/** How long the content of deleted objects is kept, {@code troupe.keep-deleted}. Zero erases it at once. */
+public record KeepTimes(Duration secrets, Duration volumes) {
+    public static final String SECRETS = "troupe.keep-deleted.secrets";
+    public static final String VOLUMES = "troupe.keep-deleted.volumes";
+    public static final KeepTimes NONE = new KeepTimes(Duration.ZERO, Duration.ZERO);
+
+    public KeepTimes {
+        if (secrets.isNegative()) {
+            throw new IllegalArgumentException(SECRETS + " must not be negative: " + secrets);
+        }
+        if (volumes.isNegative()) {
+            throw new IllegalArgumentException(VOLUMES + " must not be negative: " + volumes);
+        }
+    }
+}

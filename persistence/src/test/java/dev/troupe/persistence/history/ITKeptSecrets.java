@@ -1,0 +1,97 @@
+package dev.troupe.persistence.history;
+
+import static dev.troupe.persistence.history.Journals.column;
+import static dev.troupe.persistence.history.Journals.differences;
+import static dev.troupe.persistence.history.Journals.state;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.persistence.support.TestNode;
+import dev.troupe.persistence.support.TestSystem;
+import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.KeptSecret;
+import dev.troupe.protocol.history.SecretErasure;
+import dev.troupe.protocol.object.StoredObject;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Deleted Secrets whose content stays for a time. Without a key, the database shows which rows have it. */
+class ITKeptSecrets {
+    private static final String WITH_CONTENT = "SELECT DISTINCT persistence_id FROM event_journal"
+            + " WHERE position(convert_to('hunter2', 'UTF8') in event_payload) > 0";
+
+    private final DatabaseAddress database = TestDatabase.create();
+
+    private TestNode keeping(String time) {
+        return new TestNode(TestSystem.local(database)
+                .withValue("troupe.keep-deleted.secrets", ConfigValueFactory.fromAnyRef(time)));
+    }
+
+    private static ResourceKey secret(String name) {
+        return new ResourceKey("secrets", "default", name);
+    }
+
+    private static long createAndDelete(TestNode node, ResourceKey key) {
+        node.put(key, "hunter2");
+        return node.delete(key).revision();
+    }
+
+    private void awaitContentOf(String... names) {
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(column(database, WITH_CONTENT))
+                        .map(id -> id.substring(id.lastIndexOf('/') + 1))
+                        .containsExactlyInAnyOrder(names));
+    }
+
+    @Test
+    void staysUntilAnOrderOrAShorterTime() {
+        try (TestNode node = keeping("1h")) {
+            ClusterHistory history = node.persistence().history();
+            StoredObject old =
+                    Objects.requireNonNull(node.put(secret("a"), "one").object());
+            long deletion = createAndDelete(node, secret("a"));
+            createAndDelete(node, SecretErasure.of(createAndDelete(node, secret("b"))));
+            awaitContentOf("a");
+
+            KeptSecret kept = history.kept().secret(old).orElseThrow();
+            assertThat(history.kept().secrets("default")).containsExactly(kept);
+            assertThat(history.kept().secrets("other")).isEmpty();
+            assertThat(kept.revision()).isEqualTo(deletion);
+            assertThat(kept.lastVersion()).isEqualTo(deletion - 1);
+            assertThat(kept.deletedBy()).isEqualTo(TestNode.options().caller().user());
+            assertThat(kept.until()).isEqualTo(kept.deletedAt().plusSeconds(3600));
+
+            assertThatThrownBy(() -> history.compact(deletion))
+                    .isInstanceOfSatisfying(
+                            ApiException.class, e -> assertThat(e.code()).isEqualTo(409))
+                    .hasMessageContaining("Compact up to revision " + (deletion - 1));
+            history.compact(deletion - 1);
+            assertThat(state(history, deletion - 1)).containsExactly("secrets/default/a@2 hunter2");
+
+            createAndDelete(node, SecretErasure.ALL);
+            createAndDelete(node, secret("later"));
+            awaitContentOf("later");
+            history.compact(deletion);
+            assertThat(differences(node)).isEmpty();
+        }
+        try (TestNode restarted = keeping("1s")) {
+            awaitContentOf();
+            restarted.put(secret("again"), "hunter2");
+            restarted.delete(secret("again"));
+            restarted.put(secret("again"), "new");
+            awaitContentOf();
+            assertThat(restarted.persistence().history().kept().secrets("")).isEmpty();
+            assertThat(state(restarted.persistence().history(), restarted.feed().head()))
+                    .singleElement()
+                    .asString()
+                    .endsWith(" new");
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package dev.troupe.storage.binder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.Timestamps;
+import dev.troupe.controller.ReconcileResult;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.Era;
+import dev.troupe.protocol.volume.KeptVolume;
+import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.protocol.volume.binding.Claim;
+import dev.troupe.protocol.volume.binding.Volume;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The binder's part that delays the deletion of local volumes, and gives them to new claims meanwhile. The deletion and the
+ * return both require that the PersistentVolume is unchanged, so only one of them happens.
+ */
+final class KeptVolumes {
+    /** Timers do not follow a clock that is set, or a machine that sleeps. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+    private final ChangeFeed feed;
+    private final InstantSource clock;
+    private final BindingWriter writer;
+    private final Duration keep;
+
+    /** The volumes that have ended with their pods. If a restart loses one, it is only kept without need. */
+    private final Set<String> ephemeral = new HashSet<>();
+
+    KeptVolumes(Controller.Context context, BindingWriter writer, Duration keep) {
+        this.feed = context.feed();
+        this.clock = context.clock();
+        this.writer = writer;
+        this.keep = keep;
+    }
+
+    void claimDeleted(Claim claim, @Nullable Volume volume) {
+        // A StatefulSet that shrinks also gives claims to their pods, but their names end with that of the pod.
+        String name = claim.object().key().name();
+        boolean isOfPod = claim.object()
+                .tree()
+                .at("/metadata/ownerReferences")
+                .valueStream()
+                .anyMatch(owner -> Json.text(owner, "apiVersion").equals("v1")
+                        && Json.text(owner, "kind").equals("Pod")
+                        && name.startsWith(Json.text(owner, "name") + '-')
+                        && !name.endsWith(Json.text(owner, "name")));
+        if (isOfPod && volume != null && volume.isFor(claim)) {
+            ephemeral.add(volume.name());
+        }
+    }
+
+    void forget(Volume volume) {
+        ephemeral.remove(volume.name());
+    }
+
+    /**
+     * Writes into a volume which namespace its claim is in, while that is certain. Also removes an earlier time, in case an
+     * administrator has bound a kept volume.
+     *
+     * @return empty if there is nothing to write
+     */
+    Optional<CompletionStage<ReconcileResult>> noteUse(Volume volume, Claim claim) {
+        if (!volume.provisioner().equals(LocalVolumes.DRIVER)) {
+            return Optional.empty();
+        }
+        ephemeral.remove(volume.name());
+        ObjectNode changes = withoutTime(volume);
+        String namespace = keep.isZero() ? "" : namespaceUid(claim);
+        if (!namespace.isEmpty() && !namespace.equals(annotation(volume, KeptVolume.NAMESPACE_UID))) {
+            changes.put(KeptVolume.NAMESPACE_UID, namespace);
+        }
+        return changes.isEmpty() ? Optional.empty() : Optional.of(writer.annotate(volume, changes));
+    }
+
+    /** Empty if the claim is gone. The feed is ahead of the binder's view, so its namespace may be a later one then. */
+    private String namespaceUid(Claim claim) {
+        String uid = uid(ResourceKey.clusterScoped(
+                Resources.NAMESPACES, claim.object().key().namespace()));
+        return uid(claim.object().key()).equals(claim.object().header().uid()) ? uid : "";
+    }
+
+    private String uid(ResourceKey key) {
+        return feed.find(key).map(object -> object.header().uid()).orElse("");
+    }
+
+    /** For a released volume that is not to be deleted any more. */
+    CompletionStage<ReconcileResult> retain(Volume volume) {
+        ObjectNode changes = withoutTime(volume);
+        return changes.isEmpty() ? ReconcileResult.nothing() : writer.annotate(volume, changes);
+    }
+
+    private static ObjectNode withoutTime(Volume volume) {
+        return annotation(volume, KeptVolume.SINCE).isEmpty()
+                ? Json.object()
+                : Json.object().putNull(KeptVolume.SINCE).putNull(KeptVolume.UNTIL);
+    }
+
+    /** For a released volume with the policy {@code Delete}. */
+    CompletionStage<ReconcileResult> keepOrDelete(Volume volume) {
+        if (keep.isZero() || ephemeral.contains(volume.name())) {
+            return writer.deleteUnchanged(volume);
+        }
+        Instant now = clock.instant();
+        Instant since = Timestamps.parse(annotation(volume, KeptVolume.SINCE));
+        // A restore can bring back the time of a volume that has been in use again since.
+        if (since == null || volume.object().revision() < Era.start(feed.head())) {
+            return writeTime(volume, now);
+        }
+        Instant until = since.plus(keep);
+        if (!now.isBefore(until)) {
+            return writer.deleteUnchanged(volume);
+        }
+        if (!Timestamps.format(until).equals(annotation(volume, KeptVolume.UNTIL))) {
+            return writeTime(volume, since);
+        }
+        Duration rest = Duration.between(now, until);
+        return CompletableFuture.completedFuture(
+                ReconcileResult.again(rest.compareTo(LONGEST_WAIT) < 0 ? rest : LONGEST_WAIT));
+    }
+
+    private CompletionStage<ReconcileResult> writeTime(Volume volume, Instant since) {
+        return writer.annotate(
+                volume,
+                Json.object()
+                        .put(KeptVolume.SINCE, Timestamps.formatExactly(since))
+                        .put(KeptVolume.UNTIL, Timestamps.format(since.plus(keep))));
+    }
+
+    /** Reserves the volume that a claim asks for, or tells why not. It tells nothing about other namespaces. */
+    CompletionStage<ReconcileResult> giveBack(Claim claim, Collection<Volume> volumes) {
+        String namespace = claim.object().key().namespace();
+        KeptVolume kept = volumes.stream()
+                .flatMap(volume -> KeptVolume.of(volume).stream())
+                .filter(volume -> volume.claim().uid().equals(claim.restores())
+                        && volume.claim().namespace().equals(namespace))
+                .findFirst()
+                .orElse(null);
+        if (kept == null
+                || kept.namespaceUid().isEmpty()
+                || !kept.namespaceUid().equals(namespaceUid(claim))) {
+            return writer.pending(
+                    claim,
+                    "Warning",
+                    "VolumeNotKept",
+                    "no volume of the claim with the uid " + claim.restores() + " is kept for this namespace. If the"
+                            + " namespace was deleted, an administrator can assign the volume to it. For an empty volume,"
+                            + " remove the annotation " + KeptVolume.RESTORE);
+        }
+        String obstacle = claim.satisfies(kept.volume());
+        return obstacle.isEmpty()
+                ? writer.giveBack(kept.volume(), claim)
+                : writer.pending(
+                        claim,
+                        "Warning",
+                        "VolumeMismatch",
+                        "Cannot bind to the kept volume \"" + kept.volume().name() + "\": " + obstacle);
+    }
+
+    private static String annotation(Volume volume, String key) {
+        return volume.object().metadata().annotation(key);
+    }
+}
