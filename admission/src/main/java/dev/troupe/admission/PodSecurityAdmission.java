@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pod Security: refuses pods that violate their namespace's {@code enforce} level. Violations of the levels {@code warn}
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-admission/">Pod Security Admission</a>
  */
-final class PodSecurityAdmission implements AdmissionPlugin {
+public final class PodSecurityAdmission implements AdmissionPlugin {
     private static final int NOT_FOUND = 404;
     private static final String AUDIT = "pod-security.kubernetes.io/";
     private static final String SECCOMP = "seccomp.security.alpha.kubernetes.io/";
@@ -80,10 +81,28 @@ final class PodSecurityAdmission implements AdmissionPlugin {
     }
 
     private static boolean concerns(WriteRequest request) {
-        String resource = request.key().resource();
         return !(request instanceof WriteRequest.Delete)
-                && (resource.equals(Resources.PODS) || TEMPLATES.containsKey(resource))
-                && PARTS.contains(request.subresource());
+                && concerns(request.key().resource(), request.subresource());
+    }
+
+    /** Whether it looks at creations and updates of this. */
+    public static boolean concerns(String resource, String subresource) {
+        return (resource.equals(Resources.PODS) || TEMPLATES.containsKey(resource)) && PARTS.contains(subresource);
+    }
+
+    /**
+     * The pod or template of a stored object; empty if the write has changed nothing that a level may forbid.
+     *
+     * @param before null for a new object
+     */
+    public static Optional<JsonNode> changedPod(String resource, @Nullable JsonNode before, JsonNode after) {
+        String place = TEMPLATES.get(resource);
+        if (place == null) {
+            return Optional.of(after)
+                    .filter(pod -> before == null || !facts(before).equals(facts(pod)));
+        }
+        return Optional.of(after.at(place))
+                .filter(template -> template.isObject() && (before == null || !template.equals(before.at(place))));
     }
 
     private static ResourceKey namespace(WriteRequest request) {
@@ -159,7 +178,8 @@ final class PodSecurityAdmission implements AdmissionPlugin {
         return standard.equals(PodSecurityStandard.PRIVILEGED);
     }
 
-    private static Optional<String> violation(PodSecurityStandard standard, JsonNode pod) {
+    /** The standard and what a pod or template does against it; empty if it does nothing. */
+    public static Optional<String> violation(PodSecurityStandard standard, JsonNode pod) {
         List<PodSecurityViolation> violations = standard.violations(pod.path("metadata"), pod.path("spec"));
         return violations.isEmpty()
                 ? Optional.empty()

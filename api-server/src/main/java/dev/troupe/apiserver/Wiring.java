@@ -175,7 +175,8 @@ final class Wiring {
         routes.put("get blame", new BlameRoute(parts));
         routes.put("get kept", new KeptRoute(parts));
         routes.put("get why", new WhyRoute(parts));
-        routes.put("post policy-trial", new PolicyTrialRoute(parts));
+        routes.put(
+                "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()));
         routes.put("post plan", new PlanRoute(parts));
         return new HistoryHandler(parts, routes);
     }

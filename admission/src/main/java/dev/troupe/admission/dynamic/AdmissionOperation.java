@@ -14,7 +14,7 @@ public enum AdmissionOperation {
     }
 
     /** The kind of the request's options; empty if it has none. */
-    String optionsKind() {
+    public String optionsKind() {
         return optionsKind;
     }
 }

@@ -27,6 +27,11 @@ public final class AdmissionWarnings {
         this.time = time;
     }
 
+    /** For hooks that are asked about something else than a write that is under way. */
+    public static AdmissionWarnings withoutWrite(AuditAnnotations audit, WriteRequest identity) {
+        return new AdmissionWarnings(audit, identity, new TimeLeft(TimeLimit.LONGEST, null));
+    }
+
     public synchronized void warn(String warning) {
         warnings.add(warning);
     }
@@ -56,7 +61,8 @@ public final class AdmissionWarnings {
         }
     }
 
-    synchronized List<String> warnings() {
+    /** The warnings so far. */
+    public synchronized List<String> warnings() {
         return List.copyOf(warnings);
     }
 }

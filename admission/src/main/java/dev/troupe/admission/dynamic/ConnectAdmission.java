@@ -25,7 +25,7 @@ public final class ConnectAdmission {
      * @throws dev.troupe.api.ApiException if the connection is refused
      */
     public List<String> check(AdmissionAttributes request, HookTable.Selection selected, WriteRequest identity) {
-        AdmissionWarnings findings = new AdmissionWarnings(audit, identity, new TimeLeft(TimeLimit.LONGEST, null));
+        AdmissionWarnings findings = AdmissionWarnings.withoutWrite(audit, identity);
         for (int i = 0; i < selected.mutating().size(); i++) {
             selected.mutating().get(i).mutate(request, "round_0_index_" + i, findings);
         }

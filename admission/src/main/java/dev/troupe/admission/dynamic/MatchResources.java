@@ -48,7 +48,7 @@ public final class MatchResources {
     }
 
     /** Whether any request of this kind can match. */
-    boolean mayMatch(AdmissionOperation operation, List<ResourceType> types, String subresource) {
+    public boolean mayMatch(AdmissionOperation operation, List<ResourceType> types, String subresource) {
         return (matchesWithoutRules && rules.isEmpty())
                 || rules.stream()
                         .anyMatch(rule -> types.stream().anyMatch(type -> rule.mayMatch(operation, type, subresource)));

@@ -8,19 +8,20 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.conversion.Conversions;
-import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Finds the objects with the parameters of policies. */
 final class Parameters {
-    private final ChangeFeed feed;
+    private final Function<FeedFilter, List<StoredObject>> objects;
     private final Kinds kinds;
     private final Conversions conversions;
 
-    Parameters(ChangeFeed feed, Kinds kinds, Conversions conversions) {
-        this.feed = feed;
+    Parameters(Function<FeedFilter, List<StoredObject>> objects, Kinds kinds, Conversions conversions) {
+        this.objects = objects;
         this.kinds = kinds;
         this.conversions = conversions;
     }
@@ -57,7 +58,7 @@ final class Parameters {
             LabelSelector selector = LabelSelector.of(reference.path("selector"));
             filter = filter.matching(object -> selector.matches(object.header().labels()));
         }
-        List<Optional<JsonNode>> found = feed.list(filter).objects().stream()
+        List<Optional<JsonNode>> found = objects.apply(filter).stream()
                 .map(object -> Optional.<JsonNode>ofNullable(AdmissionAttributes.as(type, object.tree())))
                 .toList();
         if (found.isEmpty() && Json.text(reference, "parameterNotFoundAction").equals("Deny")) {

@@ -9,6 +9,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.expression.admission.ExpressionCompiler;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * The policies of one kind with their bindings, in the order of the policies' names.
@@ -47,10 +49,19 @@ public final class Policies<R> implements HookSource {
     /** All ValidatingAdmissionPolicies. */
     public static HookSource validating(
             ExpressionInputs inputs, ChangeFeed feed, Kinds kinds, Conversions conversions) {
+        return validating(inputs, filter -> feed.list(filter).objects(), kinds, conversions);
+    }
+
+    /** ValidatingAdmissionPolicies whose parameters need not be in the cluster. */
+    public static HookSource validating(
+            ExpressionInputs inputs,
+            Function<FeedFilter, List<StoredObject>> parameters,
+            Kinds kinds,
+            Conversions conversions) {
         return new Policies<>(
                 Resources.VALIDATING_POLICIES,
                 Resources.VALIDATING_POLICY_BINDINGS,
-                PolicyContext.of(inputs, feed, kinds, conversions),
+                PolicyContext.of(inputs, parameters, kinds, conversions),
                 Validations::new,
                 ValidatingPolicy::new);
     }
@@ -60,7 +71,7 @@ public final class Policies<R> implements HookSource {
         return new Policies<>(
                 Resources.MUTATING_POLICIES,
                 Resources.MUTATING_POLICY_BINDINGS,
-                PolicyContext.of(inputs, feed, kinds, conversions),
+                PolicyContext.of(inputs, filter -> feed.list(filter).objects(), kinds, conversions),
                 Mutations::new,
                 MutatingPolicy::new);
     }

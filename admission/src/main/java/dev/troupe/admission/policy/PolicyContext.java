@@ -8,13 +8,20 @@ import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.schema.Schemas;
 import dev.troupe.conversion.Conversions;
-import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What all policies need to evaluate their expressions. */
 record PolicyContext(ExpressionInputs inputs, Parameters parameters, Kinds kinds) {
-    static PolicyContext of(ExpressionInputs inputs, ChangeFeed feed, Kinds kinds, Conversions conversions) {
-        return new PolicyContext(inputs, new Parameters(feed, kinds, conversions), kinds);
+    static PolicyContext of(
+            ExpressionInputs inputs,
+            Function<FeedFilter, List<StoredObject>> objects,
+            Kinds kinds,
+            Conversions conversions) {
+        return new PolicyContext(inputs, new Parameters(objects, kinds, conversions), kinds);
     }
 
     /** The schema of the objects of a type; null if there is none. */

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,20 @@ class DefaultRolesTest {
         String[] names = parts[0].split("\\.", 2);
         return AccessAttributes.resource(
                 verb, names.length > 1 ? names[1] : "", names[0], parts.length > 1 ? parts[1] : "", "web");
+    }
+
+    @Test
+    void theHistoryKnowsEveryControllerAsOne() {
+        assertThat(DefaultRoles.all().keySet().stream()
+                        .map(ResourceKey::name)
+                        .filter(name -> name.startsWith("system:controller:"))
+                        .map(name -> name.replace("system:controller:", UserInfo.CONTROLLER_PREFIX)))
+                .isNotEmpty()
+                .allMatch(user -> Origin.of(user) == Origin.CONTROLLER);
+        assertThat(List.of(
+                        UserInfo.CONTROLLER_PREFIX + "ci",
+                        UserInfo.system("add-ons").user()))
+                .allMatch(user -> Origin.of(user).isPerson());
     }
 
     @Test

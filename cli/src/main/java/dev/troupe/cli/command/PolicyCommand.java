@@ -3,5 +3,8 @@ package dev.troupe.cli.command;
 import picocli.CommandLine.Command;
 
 /** {@code troupe policy}. */
-@Command(name = "policy", hidden = true)
+@Command(
+        name = "policy",
+        description = "Tries admission policies and Pod Security levels before they are in force.",
+        subcommands = PolicyTryCommand.class)
 public final class PolicyCommand {}

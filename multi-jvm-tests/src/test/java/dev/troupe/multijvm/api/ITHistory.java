@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The history of a real cluster, read by the command line; and its journal, restored in another one. */
 @ExtendWith(ClusterExtension.class)
@@ -127,6 +128,40 @@ class ITHistory {
         assertThat(troupe.run("history", "secret/quiet", "-n", namespace))
                 .contains("data.password=(changed)")
                 .doesNotContain("c2Vjb25k");
+    }
+
+    @Test
+    void linesAreBlamedAndPoliciesAreTriedOnWhatWasWritten(@TempDir Path folder) throws IOException {
+        Api api = workspace.api();
+        long created = revision(
+                api.post(workspace.path("configmaps"), "{\"metadata\":{\"name\":\"tried\"},\"data\":{\"k\":\"one\"}}"));
+        long changed =
+                revision(api.patch("merge-patch", workspace.path("configmaps/tried"), "{\"data\":{\"k\":\"two\"}}"));
+
+        CommandLineOfTroupe.Said blamed = troupe.attempt("blame", "cm/tried", "-n", namespace, "--at", "now");
+        assertThat(blamed.err()).startsWith("\"now\" is understood as now: revision ");
+        assertThat(blamed.out())
+                .containsPattern(created + "  \\S+ \\S+  kubernetes-admin  \\| data:\n")
+                .containsPattern(changed + "  \\S+ \\S+  kubernetes-admin  \\|   k: two  # was one\n");
+
+        Path policy = Files.writeString(folder.resolve("policy.yaml"), """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: history-frozen}
+                spec:
+                  matchConstraints:
+                    resourceRules:
+                    - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [configmaps], resourceNames: [tried]}
+                  validations:
+                  - {expression: object.data == oldObject.data, message: it is frozen}
+                """);
+        CommandLineOfTroupe.Said tried =
+                troupe.attempt("policy", "try", policy.toString(), "-n", namespace, "--since", Long.toString(changed));
+        assertThat(tried.out())
+                .as(tried.err())
+                .matches("refused  " + changed + "  \\S+Z  kubernetes-admin  update  configmaps/" + namespace
+                        + "/tried: history-frozen: it is frozen\n");
+        assertThat(tried.exitCode()).isEqualTo(4);
     }
 
     @Test

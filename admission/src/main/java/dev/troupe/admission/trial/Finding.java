@@ -1,0 +1,26 @@
+package dev.troupe.admission.trial;
+
+import java.util.Locale;
+
+/**
+ * What a policy would have done to a write.
+ *
+ * @param policy its name, or {@code PodSecurity}
+ * @param binding empty for Pod Security
+ */
+public record Finding(Verdict verdict, String policy, String binding, String message) {
+    /** From the weakest to the strongest. */
+    public enum Verdict {
+        ALLOWED,
+        /** The policy needs something that is not at hand; the message says what. */
+        UNTRIED,
+        AUDITED,
+        WARNED,
+        REFUSED;
+
+        /** As in JSON. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

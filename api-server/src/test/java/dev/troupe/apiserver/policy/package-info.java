@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.apiserver.policy;
+
+import org.jspecify.annotations.NullMarked;
