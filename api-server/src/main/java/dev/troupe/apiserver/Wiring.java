@@ -140,11 +140,11 @@ final class Wiring {
         this.gateway = new NodeGateway(
                 ports.feed(), ports.leases(), ports.admission(), settings.port(), settings.watchQueueEvents(), workers);
         this.aggregator = new Aggregator(vertx, ports.feed(), resources, ports.cipher(), settings.nativeTls());
-        this.history = history(workers);
         this.past = past(reviews, address);
         addObjects();
         addSubresources();
         NodeClients clients = new NodeClients(vertx, ports.link(), ports.clock());
+        this.history = history(workers, clients);
         addStreams(vertx, clients, admission.connections());
         this.metrics = clients.metrics(ports.nodes(), ports.feed());
         for (KindDefinition kind : List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods())) {
@@ -168,13 +168,13 @@ final class Wiring {
                 ports.feed());
     }
 
-    private HistoryHandler history(Executor workers) {
+    private HistoryHandler history(Executor workers, NodeClients clients) {
         HistoryParts parts = historyParts(workers);
         Map<String, HistoryRoute> routes = new HashMap<>();
         routes.put("get at", new MomentRoute(parts));
         routes.put("get blame", new BlameRoute(parts));
         routes.put("get kept", new KeptRoute(parts));
-        routes.put("get why", new WhyRoute(parts));
+        routes.put("get why", new WhyRoute(parts, clients.logTails(ports.nodes(), ports.feed())));
         routes.put(
                 "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()));
         routes.put("post plan", new PlanRoute(parts));

@@ -1,6 +1,8 @@
 package dev.troupe.apiserver;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.node.NodeAccess;
 import java.net.URI;
@@ -21,6 +23,13 @@ public final class FakeNodes implements NodeAccess {
     public volatile @Nullable LogRequest lastLog;
 
     volatile @Nullable NodeUsage usage;
+
+    /** One line that names the pod. */
+    @Override
+    public CompletionStage<JsonNode> lastLines(String uid) {
+        return CompletableFuture.completedFuture(
+                Json.read("[{\"container\":\"c\",\"attempt\":0,\"lines\":[\"last words of " + uid + "\"]}]"));
+    }
 
     @Override
     public CompletionStage<NodeUsage> usage() {

@@ -41,6 +41,7 @@ final class ClientAlone {
         assertThat(Json.read(troupe("status -o json")).at("/nodes/0/node/name").asText())
                 .isEqualTo(machine.name());
         assertThat(troupe("history -n default")).contains("namespaces/default: created");
+        assertThat(troupe("why namespace/default")).contains("created Namespace default");
         assertThat(troupe("replay -o yaml")).contains("kube-system");
         assertThat(troupe("at 0s -- sh -c 'cat $KUBECONFIG'")).contains("/troupe/at/");
         assertThat(troupe("backup copy")).contains(HOME + "/copy: ");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.node.log.KeptLogs;
 import dev.troupe.node.log.LogPublisher;
 import dev.troupe.node.log.LogQuery;
 import dev.troupe.node.log.LogTarget;
@@ -82,6 +83,12 @@ public final class AgentAccess implements NodeAccess {
     public CompletionStage<LogEntry> logEntry(List<String> path) {
         NodeLogFiles files = new NodeLogFiles(CollectorPaths.LOGS, settings.paths());
         return CompletableFuture.supplyAsync(() -> files.find(path), Thread::startVirtualThread);
+    }
+
+    @Override
+    public CompletionStage<JsonNode> lastLines(String uid) {
+        KeptLogs logs = new KeptLogs(settings.paths());
+        return translated(CompletableFuture.supplyAsync(() -> logs.read(uid), Thread::startVirtualThread));
     }
 
     @Override

@@ -58,6 +58,11 @@ public final class NodeClients {
         return new NodeUsages(link.name(), local, feed, requests, clock);
     }
 
+    /** The last lines of pods on every node. */
+    public LogTails logTails(NodeAccess local, ChangeFeed feed) {
+        return new LogTails(link.name(), local, feed, requests);
+    }
+
     /** Opens tunnels to this machine's runtime and to other nodes. */
     public Dialer dialer() {
         Dialer runtimes = Dialer.plain(vertx);

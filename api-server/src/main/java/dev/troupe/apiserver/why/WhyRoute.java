@@ -1,18 +1,91 @@
 package dev.troupe.apiserver.why;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.history.HistoryParts;
 import dev.troupe.apiserver.history.HistoryRoute;
+import dev.troupe.apiserver.history.JsonLines;
+import dev.troupe.apiserver.history.ResourceArgument;
+import dev.troupe.apiserver.history.VisiblePast;
+import dev.troupe.apiserver.node.LogTails;
+import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.protocol.history.JournalRows.Numbered;
 import dev.troupe.protocol.object.UserInfo;
+import java.util.List;
 
-/** Gives the chain of causes of an object. */
+/** Serves {@code /troupe/why}: one JSON document with the chains of causes of an object (docs/why.md). */
 public final class WhyRoute implements HistoryRoute {
-    public WhyRoute(HistoryParts parts) {}
+    private final HistoryParts parts;
+    private final LastLines lastLines;
+
+    public WhyRoute(HistoryParts parts, LogTails nodes) {
+        this.parts = parts;
+        this.lastLines = new LastLines(parts, nodes);
+    }
+
+    /** @param logs whether the caller may read the logs of the explained pod */
+    private record Found(Explanation explanation, boolean logs) {}
 
     @Override
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
-        throw ApiException.noSuchPath();
+        Query query = requestContext.query();
+        String namespace = query.has("namespace") ? query.text("namespace") : "default";
+        List<ResourceKey> keys = ResourceArgument.parse(query.text("object"), namespace, parts.kinds());
+        parts.lines(requestContext, out -> JsonLines.line(out, explain(keys, query, caller)));
+    }
+
+    private ObjectNode explain(List<ResourceKey> keys, Query query, UserInfo caller) {
+        VisiblePast visible = parts.visibleTo(caller);
+        keys.forEach(visible::naming);
+        List<ResourceKey> allowed =
+                keys.stream().filter(key -> visible.shows(key, Long.MAX_VALUE)).toList();
+        if (allowed.isEmpty()) {
+            throw ApiException.forbidden(keys.getFirst(), "User \"" + caller.user() + "\" cannot get it");
+        }
+        boolean now = !query.has("at");
+        long revision = now ? Long.MAX_VALUE : parts.history().revisionAt(parts.moment(query, "at"));
+        PresentState present = new PresentState(parts, caller);
+        Found found = parts.history().lookUp(rows -> {
+            RowSearch search = new RowSearch(rows);
+            Numbered last = last(search, allowed, revision, visible);
+            List<String> warnings = now ? present.warnings(last.entry().object()) : List.of();
+            Explanation explanation = Explanation.of(search, last, visible::shows, warnings);
+            return new Found(
+                    explanation, hasLogs(explanation) && lastLines.mayRead(caller, last.entry(), search.anew()));
+        });
+        Explanation explanation = found.explanation();
+        ObjectNode response = explanation.json();
+        if (!now) {
+            response.put("revision", revision);
+        } else if (!Chains.isDeleted(explanation.last())) {
+            present.trouble(explanation.last().object())
+                    .ifPresent(answer -> response.withArray("answers").insert(0, answer.json()));
+        }
+        if (found.logs()) {
+            lastLines.add(explanation, response);
+        } else if (hasLogs(explanation)) {
+            response.put("logsNote", "You may not read the logs of this pod (get pods/log).");
+        }
+        return response;
+    }
+
+    private static Numbered last(RowSearch search, List<ResourceKey> keys, long revision, VisiblePast visible) {
+        try {
+            return keys.stream()
+                    .flatMap(key -> search.newest(key, revision).stream())
+                    .filter(row -> visible.shows(row.entry()))
+                    .findFirst()
+                    .orElseThrow(() -> ApiException.notFound(keys.getFirst()));
+        } catch (ChainEnd end) {
+            throw ApiException.badRequest("at: the object is too large for a search so far back; use a later moment");
+        }
+    }
+
+    private static boolean hasLogs(Explanation explanation) {
+        return (explanation.isEndedPod() || !explanation.runs().isEmpty())
+                && !explanation.last().object().header().nodeName().isEmpty();
     }
 }

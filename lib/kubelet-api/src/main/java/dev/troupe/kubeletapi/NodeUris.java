@@ -14,6 +14,9 @@ import java.util.List;
 
 /** Converts requests to a node's endpoint to URIs and back: a kubelet's paths with the API's query parameters. */
 public final class NodeUris {
+    /** The path of {@code NodeAccess.lastLines}, with the parameter {@code uid}. Like logs, it needs {@code nodes/proxy}. */
+    public static final String LAST_LINES = "lastLines";
+
     private static final String PODS = "pods";
 
     private NodeUris() {}

@@ -1,6 +1,7 @@
 package dev.troupe.node.pod;
 
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.node.log.KeptLogs;
 import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.node.plan.config.CollectorPaths;
@@ -22,10 +23,12 @@ import java.util.stream.Stream;
 public final class PodFolders {
     private final PodPaths paths;
     private final LogLinks links;
+    private final KeptLogs kept;
 
     public PodFolders(PodPaths paths) {
         this.paths = paths;
         this.links = new LogLinks(paths);
+        this.kept = new KeptLogs(paths);
     }
 
     /** Creates what an instance needs: its log folder, /etc/hosts and termination message file. */
@@ -80,6 +83,7 @@ public final class PodFolders {
                 try (Stream<Path> logs = Files.list(paths.logs())) {
                     for (Path log : logs.filter(p -> p.getFileName().toString().endsWith("_" + uid))
                             .toList()) {
+                        kept.keepAll(log);
                         FileTrees.delete(log);
                         links.remove(log);
                     }
@@ -100,6 +104,7 @@ public final class PodFolders {
         if (folder == null || !Files.isDirectory(folder)) {
             return;
         }
+        kept.keep(log);
         String name = log.getFileName().toString();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(p -> p.getFileName().toString().startsWith(name))

@@ -6,6 +6,7 @@ import dev.troupe.httpserver.HealthMetrics;
 import dev.troupe.httpserver.MetricsAnswer;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.UsageSummary;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeAccess;
@@ -53,6 +54,8 @@ final class KubeletPages {
             case "configz" -> local.configuration().thenApply(json -> Answer.json(OK, json));
             case "pods" -> CompletableFuture.supplyAsync(pods::answer);
             case "runningpods" -> local.runningPods().thenApply(json -> Answer.json(OK, json));
+            case NodeUris.LAST_LINES ->
+                local.lastLines(requestContext.query().text("uid")).thenApply(json -> Answer.json(OK, json));
             case "stats/summary" -> summary(!requestContext.query().flag(UsageSummary.BRIEF));
             case "metrics" ->
                 CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(

@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
             ServicesBenchmark.class,
             DnsBenchmark.class,
             PastBenchmark.class,
+            CausesBenchmark.class,
             CompactionBenchmark.class,
             SoakBenchmark.class,
             ChaosBenchmark.class,

@@ -56,6 +56,14 @@ public interface NodeAccess {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
+    /**
+     * The last lines of the containers of the pod with this uid, also if it is gone: an array with {@code container},
+     * {@code attempt} and {@code lines} for each run that the node knows.
+     */
+    default CompletionStage<JsonNode> lastLines(String uid) {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
+    }
+
     /** A file or a folder with logs. */
     sealed interface LogEntry {
         record File(Path path) implements LogEntry {}

@@ -49,6 +49,11 @@ public record PodPaths(Path state, Path logs) {
         return state.resolve("log-links");
     }
 
+    /** The last lines of containers whose logs are deleted. */
+    public Path lastLines() {
+        return state.resolve("last-lines");
+    }
+
     /** An instance's log, relative to {@link #podLogs}. */
     public static String log(String container, int attempt) {
         return container + "/" + attempt + ".log";
