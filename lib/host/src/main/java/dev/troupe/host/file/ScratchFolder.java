@@ -10,20 +10,30 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A command's private temporary folder. It is deleted when it is closed or the JVM ends. If the process is killed, the next
- * command that makes such a folder deletes it: a lock on a file in it shows whether its process lives.
+ * A command's private temporary folder. It is deleted when it is closed or the JVM ends. If the process is killed, a small
+ * process that waits beside it deletes the folder. If that is gone too, as after a power failure, the next command that makes such a
+ * folder does: a lock on a file in it shows whether its process lives.
  */
 public final class ScratchFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ScratchFolder.class);
     private static final String LOCK = "lock";
 
+    /** Its input ends with this JVM. A database in the folder may write meanwhile; it stops when it misses its files. */
+    private static final String GUARD = """
+            trap '' HUP INT TERM
+            read -r line
+            for attempt in 1 2 3 4 5; do rm -rf --one-file-system -- "$1" && exit; sleep 1; done
+            """;
+
     private final Path path;
     private final Release release;
     private final FileChannel lock;
+    private final Optional<Process> guard;
     private final Thread atExit = new Thread(this::delete);
 
     /** Stops what uses a folder, before that is deleted. */
@@ -40,6 +50,7 @@ public final class ScratchFolder implements AutoCloseable {
         this.lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         lock.lock();
         lock.write(ByteBuffer.allocate(1)); // an empty file is not locked yet
+        this.guard = startGuard(path);
         Runtime.getRuntime().addShutdownHook(atExit);
         try (DirectoryStream<Path> all = Files.newDirectoryStream(path.resolveSibling(""), purpose + "-*")) {
             for (Path other : all) {
@@ -48,6 +59,19 @@ public final class ScratchFolder implements AutoCloseable {
                     delete(other);
                 }
             }
+        }
+    }
+
+    /** In a session of its own, so that it survives a signal to the command's process group. */
+    private static Optional<Process> startGuard(Path folder) {
+        try {
+            return Optional.of(new ProcessBuilder("setsid", "sh", "-c", GUARD, "troupe-scratch", folder.toString())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start());
+        } catch (IOException e) {
+            LOG.warn("if this command is killed, {} stays until it runs again: {}", folder, Failures.text(e));
+            return Optional.empty();
         }
     }
 
@@ -88,6 +112,7 @@ public final class ScratchFolder implements AutoCloseable {
         try (lock) {
             delete();
         }
+        guard.ifPresent(Process::destroyForcibly);
         Runtime.getRuntime().removeShutdownHook(atExit);
     }
 }

@@ -1,10 +1,13 @@
 package dev.troupe.host.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,26 +24,50 @@ class ScratchFolderTest {
         }
     }
 
-    @Test
-    void theNextCommandDeletesTheFolderOfAKilledOne() throws Exception {
-        String purpose = "troupe-test-" + UUID.randomUUID();
-        Process command = new ProcessBuilder(
+    private final String purpose = "troupe-test-" + UUID.randomUUID();
+
+    private Process startCommand() throws IOException {
+        return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         Command.class.getName(),
                         purpose)
                 .start();
+    }
+
+    private static Path folderOf(Process command) {
+        return Path.of(command.inputReader(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("/"))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    @Test
+    void theFolderOfAKilledCommandVanishes() throws Exception {
+        Process command = startCommand();
+        try {
+            Path folder = folderOf(command);
+            Files.writeString(Files.createDirectory(folder.resolve("below")).resolve("journal"), "decrypted");
+
+            command.toHandle().destroyForcibly(); // Process would also close its input
+            await().atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(folder));
+        } finally {
+            command.destroyForcibly();
+        }
+    }
+
+    @Test
+    void theNextCommandDeletesWhatAPowerFailureHasLeft() throws Exception {
+        Process command = startCommand();
         List<Path> released = new ArrayList<>();
         try (ScratchFolder first = new ScratchFolder(purpose, released::add)) {
-            Path other = Path.of(command.inputReader(StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith("/"))
-                    .findFirst()
-                    .orElseThrow());
+            Path other = folderOf(command);
             new ScratchFolder(purpose, _ -> {}).close();
             assertThat(other).as("while its command runs").exists();
 
+            command.children().forEach(ProcessHandle::destroyForcibly);
             command.destroyForcibly().waitFor();
             new ScratchFolder(purpose, released::add).close();
             assertThat(released)
