@@ -304,4 +304,39 @@ class ITArchive extends ShippedJournal {
             recoversFromAClockThatWasAhead();
         }
     }
+
+    @Test
+    void aBucketWithAPrivateCaLosesNothingWhileItIsUntrustedOrFull() throws Exception {
+        try (S3Server server = new S3Server(folder)) {
+            String disk = server.bucket().toString();
+            Subprocess.output("mount", "-t", "tmpfs", "-o", "size=1m", "troupe-test", disk);
+            try {
+                place = server.placeWithTls(true);
+                writer().ship(head);
+                place = server.placeWithTls(false);
+                assertThatThrownBy(() -> writeAndShip(writer(), 2))
+                        .hasMessageContaining("s3://bucket/some/prefix/ at https://127.0.0.1:")
+                        .hasMessageContaining("this machine does not trust the server's certificate")
+                        .hasMessageContaining("SSL_CERT_FILE");
+                place = server.placeWithTls(true);
+                ArchiveWriter writer = writer();
+                writeAndShip(writer, 2);
+                assertComplete();
+
+                Path others = server.bucket().resolve("others");
+                assertThatThrownBy(() -> Files.write(others, new byte[2 << 20])).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> writeAndShip(writer, 2))
+                        .hasMessageStartingWith("cannot write to s3://bucket/some/prefix/")
+                        .hasMessageContaining("the server answers 500 InternalError")
+                        .hasMessageContaining("its disk may be full");
+                assertThat(restored(null)).as("what was shipped before").hasSize(7);
+                Files.delete(others);
+                writeAndShip(writer, 2);
+                assertComplete();
+                assertThat(fulls()).containsExactly(3L);
+            } finally {
+                Subprocess.output("umount", "--lazy", disk);
+            }
+        }
+    }
 }

@@ -3,30 +3,61 @@ package dev.troupe.backup;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.host.network.ProxyRules;
+import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.Egress;
+import dev.troupe.pki.Identity;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** S3Proxy, on the loopback interface. Each folder below its root is a bucket. */
 final class S3Server implements AutoCloseable {
     private final Path root;
     private final int port;
+    private final int tlsPort;
     private final Path credentials;
+    private final Path authority;
     private Process process;
 
     S3Server(Path folder) throws IOException {
         this.root = Files.createDirectories(folder.resolve("buckets"));
         this.credentials = Files.writeString(folder.resolve("credentials"), keys("secret"));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket another = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             this.port = free.getLocalPort();
+            this.tlsPort = another.getLocalPort();
         }
+        CertificateAuthority company = CertificateAuthority.create("company", Instant.now());
+        this.authority =
+                Files.writeString(folder.resolve("company.crt"), company.self().certificatePem());
+        writeKeyStore(company.server("s3", List.of("127.0.0.1"), Instant.now()), folder.resolve("s3.p12"));
         Files.createDirectory(root.resolve("bucket"));
         this.process = launch();
+    }
+
+    private static void writeKeyStore(Identity server, Path file) throws IOException {
+        char[] password = "secret".toCharArray();
+        try (OutputStream out = Files.newOutputStream(file)) {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            store.setKeyEntry("s3", server.key(), password, new Certificate[] {server.certificate()});
+            store.store(out, password);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
     }
 
     private static String keys(String secret) {
@@ -36,12 +67,16 @@ final class S3Server implements AutoCloseable {
     private Process launch() throws IOException {
         Path settings = Files.writeString(root.resolveSibling("s3.properties"), """
             s3proxy.endpoint=http://127.0.0.1:%d
+            s3proxy.secure-endpoint=https://127.0.0.1:%d
+            s3proxy.keystore-path=%s
+            s3proxy.keystore-password=secret
             s3proxy.authorization=aws-v4
             s3proxy.identity=troupe
             s3proxy.credential=secret
             jclouds.provider=filesystem-nio2
             jclouds.filesystem.basedir=%s
-            """.formatted(port, root));
+            """.formatted(
+                        port, tlsPort, root.resolveSibling("s3.p12"), root));
         Process started = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
@@ -57,8 +92,9 @@ final class S3Server implements AutoCloseable {
                 .atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
                 .until(() -> {
-                    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                        return socket.isConnected();
+                    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+                            Socket secure = new Socket(InetAddress.getLoopbackAddress(), tlsPort)) {
+                        return socket.isConnected() && secure.isConnected();
                     }
                 });
         return started;
@@ -67,6 +103,21 @@ final class S3Server implements AutoCloseable {
     BackupPlace place(String bucket) {
         return new BackupPlace(
                 "s3://" + bucket + "/some/prefix?endpoint=http://127.0.0.1:" + port, Optional.of(credentials));
+    }
+
+    /** @param trusted whether {@code SSL_CERT_FILE} names the private CA of the server's certificate */
+    BackupPlace placeWithTls(boolean trusted) {
+        Map<String, String> environment = trusted ? Map.of("SSL_CERT_FILE", authority.toString()) : Map.of();
+        Egress egress = new Egress(new ProxyRules(Map.of(), List.of()), environment);
+        return new BackupPlace(
+                "s3://bucket/some/prefix?endpoint=https://127.0.0.1:" + tlsPort,
+                Optional.of(credentials),
+                () -> egress);
+    }
+
+    /** The folder of the bucket {@code bucket}. */
+    Path bucket() {
+        return root.resolve("bucket");
     }
 
     /** Changes the key that clients send. */

@@ -1,17 +1,21 @@
 package dev.troupe.backup.store;
 
+import dev.troupe.pki.Egress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A place for backups, as users name it.
  *
  * @param text a folder, or {@code s3://BUCKET/PREFIX?region=REGION&endpoint=URL}
  * @param credentials a file with the keys for a bucket
+ * @param egress the proxies and the trusted CAs on the way to a bucket; asked for when the place is opened
  */
-public record BackupPlace(String text, Optional<Path> credentials) {
+public record BackupPlace(String text, Optional<Path> credentials, Supplier<Egress> egress) {
     private static final String S3 = "s3://";
+    private static final Supplier<Egress> OF_PROCESS = Egress::ofProcess;
 
     /** @throws IllegalArgumentException if the text names no place */
     public BackupPlace {
@@ -20,6 +24,10 @@ public record BackupPlace(String text, Optional<Path> credentials) {
         } else if (text.isEmpty() || text.contains("://")) {
             throw new IllegalArgumentException("a place for backups must be a folder, or s3://BUCKET/PREFIX");
         }
+    }
+
+    public BackupPlace(String text, Optional<Path> credentials) {
+        this(text, credentials, OF_PROCESS);
     }
 
     public static BackupPlace of(Path folder) {
@@ -33,7 +41,9 @@ public record BackupPlace(String text, Optional<Path> credentials) {
 
     /** Sends no request yet. */
     public Store open() {
-        return text.startsWith(S3) ? new S3Store(S3Address.parse(text), credentials) : new FolderStore(Path.of(text));
+        return text.startsWith(S3)
+                ? new S3Store(S3Address.parse(text), credentials, egress.get())
+                : new FolderStore(Path.of(text));
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -56,11 +57,11 @@ final class S3Store implements Store {
     private final S3Address address;
     private final S3Client client;
 
-    S3Store(S3Address address, Optional<Path> credentials) {
+    S3Store(S3Address address, Optional<Path> credentials, Egress egress) {
         this.address = address;
-        SSLSocketFactory tls = Egress.context(Egress.ofProcess().trust()).getSocketFactory();
+        SSLSocketFactory tls = Egress.context(egress.trust()).getSocketFactory();
         S3ClientBuilder builder = S3Client.builder()
-                .httpClient(UrlConnectionHttpClient.create(url -> connect(url, tls)))
+                .httpClient(UrlConnectionHttpClient.create(url -> connect(url, egress, tls)))
                 .region(Region.of(address.region()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .credentialsProvider(() -> credentials(credentials))
@@ -72,10 +73,10 @@ final class S3Store implements Store {
         this.client = builder.build();
     }
 
-    private static HttpURLConnection connect(URI url, SSLSocketFactory tls) {
+    private static HttpURLConnection connect(URI url, Egress egress, SSLSocketFactory tls) {
         HttpURLConnection connection;
         try {
-            Proxy proxy = Egress.ofProcess().proxies().select(url).getFirst();
+            Proxy proxy = egress.proxies().select(url).getFirst();
             connection = (HttpURLConnection) url.toURL().openConnection(proxy);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -187,10 +188,23 @@ final class S3Store implements Store {
                             e.awsErrorDetails().errorCode(), e.awsErrorDetails().errorMessage())
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(": "));
-            throw new IOException(failed + "the server answers " + e.statusCode() + ' ' + said, e);
+            // Some servers say no more than this when they have no room.
+            String advice = e.statusCode() == HttpURLConnection.HTTP_INTERNAL_ERROR
+                    ? " (its disk may be full; its own log has the cause)"
+                    : "";
+            throw new IOException(failed + "the server answers " + e.statusCode() + ' ' + said + advice, e);
         } catch (SdkException e) {
-            throw new IOException(failed + e.rawMessage(), e);
+            throw new IOException(failed + untrusted(e).orElse(e.rawMessage()), e);
         }
+    }
+
+    /** The JDK's own words for an unknown CA do not say what to do. */
+    private static Optional<String> untrusted(SdkException failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(CertPathBuilderException.class::isInstance)
+                .findFirst()
+                .map(_ -> "this machine does not trust the server's certificate. Add its CA to those of the system, or"
+                        + " name it in SSL_CERT_FILE; a node reads them when it starts");
     }
 
     @Override
