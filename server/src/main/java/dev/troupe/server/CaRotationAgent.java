@@ -22,8 +22,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +52,7 @@ final class CaRotationAgent {
     private int looksSinceDone;
     private int failures;
     private boolean reported;
+    private boolean awake;
 
     /** What differs between control nodes and workers. Its methods block, and are repeated after a failure. */
     @FunctionalInterface
@@ -83,15 +85,35 @@ final class CaRotationAgent {
         }
     }
 
-    /** Looks once a second, until {@code end} completes. */
+    /** Wakes when the ConfigMap of a rotation appears, and looks once a second while it exists. Ends when {@code end} completes. */
     void start(CompletionStage<?> end) {
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofVirtual().name("troupe-ca-rotation").factory());
-        thread.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
-        end.whenComplete((_, _) -> thread.shutdown());
+        // The feed may still deliver a change after the end, and its subscribers must not throw.
+        ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
+                1, Thread.ofVirtual().name("troupe-ca-rotation").factory(), new ThreadPoolExecutor.DiscardPolicy());
+        ChangeFeed.Subscription subscription = feed.subscribe(
+                CaRotationKeys.filter(),
+                0,
+                _ -> thread.execute(() -> {
+                    if (!awake) {
+                        lookWhileRotating(thread);
+                    }
+                }));
+        end.whenComplete((_, _) -> {
+            subscription.close();
+            thread.shutdown();
+        });
     }
 
-    void look() {
+    private void lookWhileRotating(ScheduledExecutorService thread) {
+        look();
+        awake = !thread.isShutdown()
+                && (reported || feed.find(CaRotationKeys.CONFIG_MAP).isPresent());
+        if (awake) {
+            thread.schedule(() -> lookWhileRotating(thread), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void look() {
         try {
             Optional<StoredObject> map = feed.find(CaRotationKeys.CONFIG_MAP);
             if (map.isPresent()) {
