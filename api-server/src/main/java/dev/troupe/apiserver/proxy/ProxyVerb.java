@@ -15,6 +15,7 @@ import dev.troupe.httpproxy.ProxySettings;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.DialFailure;
+import dev.troupe.httpserver.PathParts;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.httpserver.UpgradablePosts;
@@ -72,6 +73,12 @@ public final class ProxyVerb implements Verb {
             // A WebSocket is opened by GET, but on a node it can run commands in every pod.
             authorizer.check(request.caller(), request.info().as("create"), request.query());
         }
+        if (leadsToOwnPathOfNode(request.info()) && !authorizer.isAdministrator(request.caller())) {
+            throw ApiException.forbidden(
+                    request.key(),
+                    "User \"" + request.caller().user()
+                            + "\" cannot use a node's paths below /troupe: they need all rights in the cluster");
+        }
         HttpMethod method = UpgradablePosts.method(http);
         boolean reads = method == HttpMethod.GET || method == HttpMethod.HEAD;
         if (request.info().proxiedPath().isEmpty() && reads && !ReverseProxy.asksForUpgrade(http)) {
@@ -88,6 +95,12 @@ public final class ProxyVerb implements Verb {
                         pass(request.info(), method, target, requestContext);
                     }
                 }));
+    }
+
+    /** These paths break and change a node, which cannot tell the callers of the API apart. */
+    private static boolean leadsToOwnPathOfNode(RequestInfo info) {
+        return info.resource().equals(Resources.NODES)
+                && PathParts.split(info.proxiedPath()).indexOf("troupe") == 0;
     }
 
     private void pass(RequestInfo info, HttpMethod method, ProxyTargets.Target target, RequestContext requestContext) {
