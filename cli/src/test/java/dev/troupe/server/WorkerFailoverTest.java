@@ -4,18 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.node.remote.ControlPlaneClient;
 import dev.troupe.node.remote.WorkerLease;
+import dev.troupe.protocol.feed.Era;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,6 +130,46 @@ class WorkerFailoverTest {
                 control.stop(0);
                 await("without a control node the lease ends").atMost(TIMEOUT).until(() -> !lease.valid());
             }
+        }
+    }
+
+    /** Sends one pod, and ends the feed. Like Troupe 0.1.0, it ignores what the worker has seen. */
+    private static void sendFeed(HttpExchange exchange, String pod, long revision) throws IOException {
+        String lines = """
+                {"type":"ADDED","resource":"pods","object":{"metadata":{"namespace":"default","name":"%s","uid":"SYNCED","resourceVersion":"5"}}}
+                {"type":"SYNCED","revision":%d}
+                """.formatted(pod, revision);
+        exchange.sendResponseHeaders(200, 0);
+        try (OutputStream body = exchange.getResponseBody()) {
+            body.write(lines.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    @Test
+    void takesNothingFromAFormerControlNodeThatGetsTheEndpoint() throws Exception {
+        AtomicLong feeds = new AtomicLong();
+        HttpsServer endpoint = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        endpoint.setHttpsConfigurator(
+                new HttpsConfigurator(control.tls(control.pki()::server).get()));
+        endpoint.createContext("/", exchange -> {
+            boolean restored = feeds.incrementAndGet() == 1;
+            sendFeed(exchange, restored ? "kept" : "stray", restored ? Era.SIZE + 1 : 7);
+        });
+        endpoint.start();
+        String address = "127.0.0.1:" + endpoint.getAddress().getPort();
+        try {
+            for (List<String> pods : List.of(List.of("kept"), List.<String>of())) { // the second is after a restart
+                long before = feeds.get();
+                try (ControlPlaneClient plane =
+                        ControlPlaneClient.connect(WORKER, servers(address), control.tls(control.worker(WORKER)))) {
+                    await().atMost(TIMEOUT).until(() -> feeds.get() >= before + 3);
+                    assertThat(plane.feed().list(FeedFilter.of("pods")).objects())
+                            .extracting(pod -> pod.key().name())
+                            .isEqualTo(pods);
+                }
+            }
+        } finally {
+            endpoint.stop(0);
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.Backups;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.failover.Failover;
+import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.lease.RestartGraces;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
@@ -29,6 +30,7 @@ import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.service.adapter.LinkAnnouncer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
@@ -42,6 +44,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -129,12 +132,22 @@ final class ControlNodeStart {
         }
         ActorSystem<Void> system = startActorSystem();
         ObjectLayer layer = ObjectLayer.start(system, config, node, users, clock);
-        SuccessorCheck.requireNone(layer.feed().head(), StartStep.await(atEndpoint));
+        Succession succession = new Succession(
+                node.successorFile(), layer.feed()::head, () -> ControlNodeStop.giveWay(system, sharedAddress));
+        succession.requireNone(StartStep.await(atEndpoint));
+        FormerControlNodes formerNodes = new FormerControlNodes(
+                node.address(),
+                layer.feed(),
+                layer.objects(),
+                tls(StartStep.await(shown).link()),
+                clock);
         Member member = joinCluster(system, layer, StartStep.await(shown));
         LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
         ApiServer api = serveApi(system, layer, ports(layer, member, local));
         ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.leave());
-        keepRunning(system, layer, member, api);
+        local.endpoint().whenSuccessorCalls(succession::saw);
+        keepRunning(system, layer, member, api, succession);
+        keepEndpoint(system, member, succession, formerNodes);
         member.singletons()
                 .founded()
                 .thenCompose(_ -> member.failover().settled())
@@ -265,7 +278,8 @@ final class ControlNodeStart {
     }
 
     /** Renews the certificates, competes for the shared address, applies the add-ons, and makes backups. */
-    private void keepRunning(ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api)
+    private void keepRunning(
+            ActorSystem<?> system, ObjectLayer layer, Member member, ApiServer api, Succession succession)
             throws IOException {
         certificates.keep(system, layer.feed());
         ControlCaRotation rotation =
@@ -276,7 +290,7 @@ final class ControlNodeStart {
                 system,
                 sharedAddress,
                 node.address(),
-                layer.lease(),
+                () -> !succession.hasGivenWay() && layer.lease().valid(),
                 member.failover(),
                 () -> api.drain(sharedAddress));
         URI server = URI.create("https://" + node.address() + ':' + api.port());
@@ -286,9 +300,33 @@ final class ControlNodeStart {
         new AddOns(node.manifests(), node.name(), clients, layer.controllers().events(), clock)
                 .start(system.getWhenTerminated());
         BackupSetup.start(system, backups, layer);
-        NodeTrust link = member.certificates().link();
-        new MoveAnnouncement(node, api.port(), () -> link.identity().get().tls(link.authorities(), clock), layer.feed())
+        new MoveAnnouncement(node, api.port(), tls(member.certificates().link()), layer.feed())
                 .start(system.getWhenTerminated());
+        String endpoint = joining.settings().endpoint();
+        new AdminConf(
+                        node.pki(),
+                        endpoint.isEmpty() ? server.getAuthority() : endpoint,
+                        member.certificates().pki())
+                .keep(system.getWhenTerminated());
+    }
+
+    /** Only the newest era may serve the endpoint. Who holds an announced one cannot ask there, so its successor calls it. */
+    private void keepEndpoint(
+            ActorSystem<?> system, Member member, Succession succession, FormerControlNodes formerNodes) {
+        JoiningSettings settings = joining.settings();
+        if (settings.announced() && !sharedAddress.isEmpty()) {
+            formerNodes.start(new LinkAnnouncer(node.address()), sharedAddress, system.getWhenTerminated());
+        } else if (!settings.endpoint().isEmpty()) {
+            SuccessorCheck.repeat(
+                    () -> SuccessorCheck.revisionAt(
+                            settings.endpoint(), member.certificates().pki(), clock),
+                    succession,
+                    system.getWhenTerminated());
+        }
+    }
+
+    private Supplier<SSLContext> tls(NodeTrust link) {
+        return () -> link.identity().get().tls(link.authorities(), clock);
     }
 
     private void reportReady(ChangeFeed feed, NodeAgentHandle agent) {

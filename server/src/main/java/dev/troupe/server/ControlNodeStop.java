@@ -1,6 +1,7 @@
 package dev.troupe.server;
 
 import dev.troupe.apiserver.ApiServer;
+import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.node.server.KubeletServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -34,6 +36,13 @@ final class ControlNodeStop {
                 new CountDownLatch(1).await(); // the JVM is exiting
             }
         }
+    }
+
+    /** Gives up the shared address at once, and stops when the successor has had the time to get its answer. */
+    static void giveWay(ActorSystem<?> system, String sharedAddress) {
+        ApiVirtualIp.clear(sharedAddress);
+        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread)
+                .execute(() -> CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterLeavingReason()));
     }
 
     private static CompletionStage<Done> stopped(ApiServer api, KubeletServer endpoint) {

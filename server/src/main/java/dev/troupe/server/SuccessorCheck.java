@@ -3,20 +3,37 @@ package dev.troupe.server;
 import dev.troupe.api.Failures;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.client.RestClient;
-import dev.troupe.protocol.feed.Era;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a former control node from starting while a cluster that was restored from its journal has the endpoint. */
+/** Asks the endpoint whether a cluster that was restored from this one has it. */
 final class SuccessorCheck {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final Executor AFTER_A_PAUSE =
+            CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS, Thread::startVirtualThread);
+
     private SuccessorCheck() {}
+
+    /** Asks again and again until {@code end} completes, because the endpoint's name may get another address at any time. */
+    static void repeat(LongSupplier ask, Succession succession, CompletionStage<?> end) {
+        AFTER_A_PAUSE.execute(() -> {
+            if (!end.toCompletableFuture().isDone()) {
+                repeat(ask, succession, end);
+                succession.saw(ask.getAsLong());
+            }
+        });
+    }
 
     /**
      * The revision of the cluster at the endpoint; 0 if none with this CA answers. Blocks.
@@ -42,15 +59,6 @@ final class SuccessorCheck {
             LoggerFactory.getLogger(SuccessorCheck.class)
                     .debug("no other node serves {}: {}", endpoint, Failures.text(e));
             return 0;
-        }
-    }
-
-    /** @param own the newest revision of this node's journal; 0 on a new node */
-    static void requireNone(long own, long atEndpoint) {
-        if (own > 0 && own < Era.start(atEndpoint)) {
-            throw new IllegalStateException(
-                    "a cluster that was restored from this one serves the endpoint, so this is a"
-                            + " former control node. Run systemctl disable --now troupe and troupe reset, and join it anew");
         }
     }
 }

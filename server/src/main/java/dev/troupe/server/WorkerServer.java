@@ -92,6 +92,7 @@ public final class WorkerServer {
         KubeletServer endpoint =
                 nodeRuntime.startEndpoint(link, new RemoteReviews(node.name(), control::create, clock), feed, clock);
         endpoint.whenControlNodeMoves(servers::add);
+        endpoint.whenSuccessorCalls(_ -> {}); // the address of a former control node may be a worker's now
         stopWith(system, endpoint, renewals, control);
         CertificateRenewal renewal = new CertificateRenewal(node.name(), certificates, authorities, control);
         renewal.start(system, clock);

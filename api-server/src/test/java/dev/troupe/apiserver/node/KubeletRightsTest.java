@@ -29,6 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,6 +221,41 @@ final class KubeletRightsTest {
             assertThat(administrator.send(direct, BodyHandlers.ofString()).body())
                     .contains("upgrade it by hand");
         }
+    }
+
+    private HttpResponse<String> post(String path, String token) throws Exception {
+        return send(HttpRequest.newBuilder(server.uri(PROXY + path)).POST(HttpRequest.BodyPublishers.noBody()), token);
+    }
+
+    @Test
+    void theRightToProxyOpensNoneOfTroupesOwnPaths() throws Exception {
+        List<Object> heard = new CopyOnWriteArrayList<>();
+        there.endpoint.whenControlNodeMoves(heard::add);
+        there.endpoint.whenSuccessorCalls(heard::add);
+        List<String> ofControlNodes =
+                List.of("/troupe/control-node?address=127.0.0.1:1", "/troupe/successor?revision=7");
+        List<String> others = List.of("/troupe/chaos", "/%74roupe/chaos", "/troupe/upgrade", "/troupe/images");
+        grant("*", "proxy");
+
+        assertThat(get(server.uri(PROXY + "/healthz"))).isEqualTo(200);
+        for (String path :
+                Stream.concat(ofControlNodes.stream(), others.stream()).toList()) {
+            assertThat(post(path, ServerFixture.BOB_TOKEN).body()).as(path).contains("need all rights in the cluster");
+            assertThat(get(server.uri(PROXY + path))).as(path).isEqualTo(403);
+            assertThat(get(there.uri(path))).as(path).isEqualTo(403);
+        }
+        assertThat(post("/troupe/chaos", ServerFixture.MASTER_TOKEN).statusCode())
+                .as("an administrator reaches the node, which takes no faults")
+                .isEqualTo(404);
+        for (String path : ofControlNodes) {
+            assertThat(post(path, ServerFixture.MASTER_TOKEN).body()).contains("cannot be used through the API");
+            HttpRequest direct = HttpRequest.newBuilder(there.uri(path))
+                    .POST(HttpRequest.BodyPublishers.noBody())
+                    .build();
+            assertThat(worker.send(direct, BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(403);
+        }
+        assertThat(heard).isEmpty();
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +61,9 @@ public final class ControlPlaneClient implements AutoCloseable {
             Thread.ofPlatform().daemon().name("troupe-silence").factory());
     /** The connection for requests: the one that reads the feed or, for a moment, its predecessor. */
     private final AtomicReference<@Nullable RestClient> current = new AtomicReference<>();
+
+    /** The connection whose feed is being read. It takes requests only when its era is known. */
+    private volatile @Nullable RestClient reading;
 
     /** Attempts since the last connection. Only for the thread that reads the feed. */
     private int failures;
@@ -187,14 +192,21 @@ public final class ControlPlaneClient implements AutoCloseable {
             if (response.statusCode() != OK) {
                 throw StatusErrors.of(response.statusCode(), String.valueOf(lines.readLine()));
             }
+            heardNanos = System.nanoTime();
+            reading = server;
+            List<String> existing = readExisting(lines);
             LOG.info("connected to control node {}", server.server().getAuthority());
             failures = 0;
-            heardNanos = System.nanoTime();
             RestClient before = current.getAndSet(server);
             if (before != null) {
                 silence.schedule(before::closeWhenIdle, LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
             }
             feed.begin();
+            for (String line : existing) {
+                heardNanos = System.nanoTime();
+                feed.take(line);
+            }
+            existing.clear();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 heardNanos = System.nanoTime();
                 feed.take(line);
@@ -204,27 +216,54 @@ public final class ControlPlaneClient implements AutoCloseable {
                 }
             }
             throw new IOException("the feed has ended");
+        } finally {
+            reading = null;
         }
     }
 
-    private void cutWhatIsSilent() {
-        RestClient server = current.get();
-        if (server != null && System.nanoTime() - heardNanos > SILENCE_NANOS) {
-            LOG.info(
-                    "control node {} does not respond, closing the connection",
-                    server.server().getAuthority());
-            server.close();
-            current.compareAndSet(server, null);
+    /**
+     * The lines up to {@code SYNCED}, which is the first to show the control node's era. None counts before that is checked and
+     * stored: a former control node may not know that it is one, and would have this node start and stop pods.
+     */
+    private List<String> readExisting(BufferedReader lines) throws IOException {
+        List<String> existing = new ArrayList<>();
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            heardNanos = System.nanoTime();
+            existing.add(line);
+            JsonNode candidate = line.contains(GatewayPaths.SYNCED_LINE) ? Json.read(line) : Json.object();
+            if (Json.text(candidate, "type").equals(GatewayPaths.SYNCED_LINE)) {
+                long revision = candidate.path("revision").asLong();
+                if (revision < servers.eraStart()) {
+                    throw new IOException("it is a former one: this worker knows a cluster that was restored from it");
+                }
+                servers.saw(revision);
+                return existing;
+            }
         }
+        throw new IOException("the feed has ended");
+    }
+
+    private void cutWhatIsSilent() {
+        if (System.nanoTime() - heardNanos > SILENCE_NANOS) {
+            connections().forEach(server -> {
+                LOG.info(
+                        "control node {} does not respond, closing the connection",
+                        server.server().getAuthority());
+                server.close();
+                current.compareAndSet(server, null);
+            });
+        }
+    }
+
+    private Stream<RestClient> connections() {
+        return Stream.concat(Stream.ofNullable(reading), Stream.ofNullable(current.get()))
+                .distinct();
     }
 
     @Override
     public void close() {
         open = false;
         silence.shutdownNow();
-        RestClient server = current.get();
-        if (server != null) {
-            server.close();
-        }
+        connections().forEach(RestClient::close);
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class EndpointHandler {
     private static final int NEWS_MILLIS = 3_000;
 
     private static final Pattern ADDRESS = Pattern.compile("address=(\\d{1,3}(?:\\.\\d{1,3}){3}:\\d{1,5})");
+    private static final Pattern REVISION = Pattern.compile("revision=(\\d{1,18})");
 
     private final KubeletAuth auth;
     private final PodStreams pods;
@@ -46,6 +48,7 @@ final class EndpointHandler {
     private final ChangeFeed feed;
     private final InstantSource clock;
     private volatile @Nullable Consumer<String> moves;
+    private volatile @Nullable LongConsumer successors;
 
     EndpointHandler(
             KubeletAuth auth,
@@ -68,6 +71,10 @@ final class EndpointHandler {
 
     void whenControlNodeMoves(Consumer<String> listener) {
         moves = listener;
+    }
+
+    void whenSuccessorCalls(LongConsumer listener) {
+        successors = listener;
     }
 
     /** Answers a request; must be called on the event loop of its connection. */
@@ -109,6 +116,10 @@ final class EndpointHandler {
             moved(requestContext);
             return;
         }
+        if (method == HttpMethod.POST && path.equals(KubeletServer.SUCCESSOR_PATH)) {
+            successorCalls(requestContext);
+            return;
+        }
         if (path.equals(NodeFault.PATH)) {
             chaos.orElseThrow(ApiException::noSuchPath).handle(method, requestContext);
             return;
@@ -134,19 +145,37 @@ final class EndpointHandler {
     }
 
     private void moved(RequestContext requestContext) {
+        auth.requireDirect(requestContext.request());
         Consumer<String> listener = moves;
         if (listener == null) {
             throw ApiException.unavailable("this node is no worker, or still starts", 1);
         }
-        Matcher address =
-                ADDRESS.matcher(String.valueOf(requestContext.request().query()));
-        if (!address.matches()) {
-            throw ApiException.badRequest("the query must be address=IP:PORT");
+        String address = argument(requestContext, ADDRESS, "address=IP:PORT");
+        answerAfter(() -> listener.accept(address), requestContext);
+    }
+
+    private void successorCalls(RequestContext requestContext) {
+        auth.requireDirect(requestContext.request());
+        LongConsumer listener = successors;
+        if (listener == null) {
+            throw ApiException.unavailable("this node still starts", 1);
         }
+        long revision = Long.parseLong(argument(requestContext, REVISION, "revision=NUMBER"));
+        answerAfter(() -> listener.accept(revision), requestContext);
+    }
+
+    private static String argument(RequestContext requestContext, Pattern query, String form) {
+        Matcher found = query.matcher(String.valueOf(requestContext.request().query()));
+        if (!found.matches()) {
+            throw ApiException.badRequest("the query must be " + form);
+        }
+        return found.group(1);
+    }
+
+    private static void answerAfter(Runnable blocking, RequestContext requestContext) {
         requestContext.request().resume();
-        requestContext.send(
-                CompletableFuture.runAsync(() -> listener.accept(address.group(1)), Thread::startVirtualThread)
-                        .thenApply(_ -> Answer.json(200, Json.object())));
+        requestContext.send(CompletableFuture.runAsync(blocking, Thread::startVirtualThread)
+                .thenApply(_ -> Answer.json(200, Json.object())));
     }
 
     private static long revision(@Nullable String header) {

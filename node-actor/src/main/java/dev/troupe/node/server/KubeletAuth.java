@@ -74,6 +74,17 @@ final class KubeletAuth {
         return user;
     }
 
+    /**
+     * For what control nodes say in their own name. The API forwards with the same certificate, but always adds this header.
+     *
+     * @throws ApiException 403 for a request that came through {@code nodes/proxy}
+     */
+    void requireDirect(HttpServerRequest request) {
+        if (request.headers().contains("X-Forwarded-For")) {
+            throw forbidden("Forbidden: this path is for control nodes, and cannot be used through the API");
+        }
+    }
+
     private Optional<UserInfo> certified(HttpServerRequest request) {
         try {
             return Optional.of(certificates.authenticate(request))
@@ -124,6 +135,10 @@ final class KubeletAuth {
                 ? "Forbidden (user=" + user.user() + "): this path needs an administrator's certificate"
                 : "Forbidden (user=" + user.user() + ", verb=" + verb + ", resource=nodes, subresource(s)=["
                         + String.join(" ", subresources) + "])";
+        return forbidden(why);
+    }
+
+    private static ApiException forbidden(String why) {
         return new ApiException(FORBIDDEN, "Forbidden", why, "", "", "", List.of(), 0);
     }
 }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,9 @@ public final class KubeletServer {
 
     /** Where a control node posts its new {@code ?address=HOST:PORT}. */
     public static final String MOVED_PATH = "/troupe/control-node";
+
+    /** Where a restored cluster posts its {@code ?revision=NUMBER} to the control nodes that it has replaced. */
+    public static final String SUCCESSOR_PATH = "/troupe/successor";
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeletServer.class);
     /** A command that fits into a request to the API must fit here with any encoding. */
@@ -135,6 +139,11 @@ public final class KubeletServer {
     /** @param listener receives what is posted to {@link #MOVED_PATH}; may block */
     public void whenControlNodeMoves(Consumer<String> listener) {
         handler.whenControlNodeMoves(listener);
+    }
+
+    /** @param listener receives what is posted to {@link #SUCCESSOR_PATH}; may block */
+    public void whenSuccessorCalls(LongConsumer listener) {
+        handler.whenSuccessorCalls(listener);
     }
 
     /** Closes every connection. */

@@ -57,6 +57,11 @@ public record NodeConfig(
         return data.resolve("moved");
     }
 
+    /** Has the era of a restored cluster, once this control node has seen one. */
+    public Path successorFile() {
+        return data.resolve("successor");
+    }
+
     /** Where a worker stores the addresses that control nodes have reported. */
     public Path controlNodesFile() {
         return data.resolve("control-nodes");
