@@ -96,11 +96,11 @@ class ITMachines {
         runsPods(first, admin, "m1", "m2");
         showsKubeletPaths(first);
 
-        DisasterRunbook runbook = new DisasterRunbook(first);
-        runbook.setUp();
-        runbook.losesTheControlNode();
-        runbook.goesBackInTime();
-        runbook.collectsASupportBundle();
+        BackupDrill drill = new BackupDrill(first);
+        drill.setUp();
+        drill.losesTheControlNode();
+        drill.goesBackInTime();
+        drill.collectsASupportBundle();
     }
 
     /** Programs on the host find the node's folders. */
@@ -178,8 +178,13 @@ class ITMachines {
                         assertThat(awaitOk(machine, kubeconfig, "logs", pod)).isEqualTo(log));
     }
 
-    /** As in docs/install.md for a checkout at /opt/troupe. */
     private static void startService(Machine machine) throws IOException {
+        installService(machine);
+        machine.run("systemctl", "enable", "--now", "troupe");
+    }
+
+    /** As in docs/install.md for a checkout at /opt/troupe. */
+    static void installService(Machine machine) throws IOException {
         Files.copy(
                 Machines.CHECKOUT.resolve("packaging/systemd/troupe.service"),
                 machine.file("/etc/systemd/system/troupe.service"),
@@ -191,7 +196,6 @@ class ITMachines {
         // A node needs neither.
         machine.run("systemctl", "mask", "dbus.socket", "dbus.service", "systemd-logind.service");
         machine.run("systemctl", "daemon-reload");
-        machine.run("systemctl", "enable", "--now", "troupe");
     }
 
     static void awaitNodes(Machine machine, String kubeconfig, String... nodes) {

@@ -57,7 +57,7 @@ class ITPackage {
             if (MACHINES == 3) {
                 growsAndSurvivesTheLossOfTheFirst(all);
             }
-            new UpgradeRunbook(all, BY_ADDRESS).upgradesSurvivesABrokenPackageAndGoesBack();
+            new UpgradeDrill(all, BY_ADDRESS).upgradesSurvivesABrokenPackageAndGoesBack();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.kubectl.KubectlProgram;
+import dev.troupe.multijvm.Runbook;
 import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -169,6 +170,16 @@ final class Machine implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Root's shell in {@code /srv}, with the programs that the machine has. */
+    Runbook.Shell shell() {
+        return script -> attempt("sh", "-ec", "cd /srv\n" + script);
+    }
+
+    /** As {@link #shell}, where {@code troupe} is that of the checkout. */
+    Runbook.Shell shellWithCheckout() {
+        return script -> shell().run("troupe() { " + TROUPE + " \"$@\"; }\n" + script);
     }
 
     /** Runs this host's kubectl in the machine's network. */

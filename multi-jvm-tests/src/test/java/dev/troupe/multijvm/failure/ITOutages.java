@@ -8,7 +8,9 @@ import dev.troupe.api.Conditions;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Kubectl;
+import dev.troupe.multijvm.LocalShell;
 import dev.troupe.multijvm.OwnCluster;
+import dev.troupe.multijvm.Runbook;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.protocol.pod.NodeLost;
 import java.io.IOException;
@@ -180,7 +182,7 @@ class ITOutages {
         cluster.node(node).kill();
         awaitTrue("it leaves its Services", () -> !isReady(pods("db").getFirst()));
         assertThat(nodeOf(pods("db").getFirst())).isEqualTo(node);
-        Runbook.follow(cluster, "A worker is lost", "NAME", node);
+        Runbook.of("disasters.md", "A worker is lost").with("NAME", node).follow(LocalShell.of(cluster));
         awaitTrue(
                 "it runs on the other",
                 () -> pods("db").stream()
@@ -194,7 +196,9 @@ class ITOutages {
         kubectl.run("label", "configmap", "prices", "app=shop");
         String revision = kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.metadata.resourceVersion}");
         kubectl.run("delete", "configmap", "prices");
-        Runbook.follow(cluster, "Objects were deleted by mistake", "10m", revision);
+        Runbook.of("disasters.md", "Objects were deleted by mistake")
+                .with("10m", revision)
+                .follow(LocalShell.of(cluster));
         assertThat(kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.data.tea}"))
                 .isEqualTo("3");
     }

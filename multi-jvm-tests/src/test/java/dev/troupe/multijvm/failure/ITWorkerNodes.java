@@ -383,6 +383,6 @@ class ITWorkerNodes {
     @Test
     @Order(6)
     void theCaIsReplacedWhilePodsRun() throws IOException {
-        new CaRunbook(cluster, kubectl).run();
+        new CaDrill(cluster, kubectl).run();
     }
 }

@@ -75,7 +75,7 @@ class ITMetrics {
         List<String> expressions = new ArrayList<>();
         new YAMLMapper()
                 .readTree(PrometheusServer.PUBLISHED.resolve("alerts.yml").toFile())
-                .at("/groups/0") // for the others see ITHighAvailability and DisasterRunbook
+                .at("/groups/0") // for the others see ITHighAvailability and BackupDrill
                 .findValuesAsText("expr", expressions);
         Json.read(Files.readAllBytes(PrometheusServer.PUBLISHED.resolve("dashboard.json")))
                 .findValuesAsText("expr", expressions);

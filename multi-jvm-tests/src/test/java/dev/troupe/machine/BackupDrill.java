@@ -3,6 +3,7 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.multijvm.Runbook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,27 +16,26 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Runs the commands of docs/backups.md in a cluster of one control node and one worker. */
-final class DisasterRunbook {
+final class BackupDrill {
     private static final String ADMIN = "/etc/troupe/admin.conf";
     private static final String OLD_ADMIN = "/srv/old-admin.conf";
     private static final String POD = "on-m2";
     private static final Duration SOON = Duration.ofMinutes(3);
 
     private final Machine control;
-    private final String page = Files.readString(Machines.CHECKOUT.resolve("docs/backups.md"));
+    private final Runbook.Shell shell;
 
-    DisasterRunbook(Machine control) throws IOException {
+    BackupDrill(Machine control) {
         this.control = control;
+        this.shell = control.shellWithCheckout();
     }
 
-    /** The first block of commands below a heading. */
-    private String commands(String heading) {
-        int begin = page.indexOf("```sh\n", page.indexOf("\n## " + heading + '\n')) + "```sh\n".length();
-        return page.substring(begin, page.indexOf("```", begin));
+    private static Runbook runbook(String heading) {
+        return Runbook.of("backups.md", heading);
     }
 
     private String run(String commands) {
-        return control.run("sh", "-ec", "cd /srv; troupe() { " + Machine.TROUPE + " \"$@\"; }\n" + commands);
+        return new Runbook(commands).follow(shell);
     }
 
     private String kubectl(String... arguments) {
@@ -46,7 +46,7 @@ final class DisasterRunbook {
         Files.copy(control.file(ADMIN), control.file(OLD_ADMIN));
         Files.createFile(control.file("/srv/empty.conf"));
         Files.createDirectories(control.file("/mnt/backups"));
-        run(commands("Set it up"));
+        runbook("Set it up").follow(shell);
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(
                                 control.attempt(Machine.TROUPE, "status").output())
@@ -73,7 +73,7 @@ final class DisasterRunbook {
                 "jsonpath={.metadata.resourceVersion}");
         String pod = podState();
         awaitShipped(Long.parseLong(revision));
-        assertThat(run(commands("Check them"))).contains("the backup restores ");
+        assertThat(runbook("Check them").follow(shell)).contains("the backup restores ");
 
         control.run("systemctl", "disable", "troupe");
         control.cutPower();
@@ -81,7 +81,7 @@ final class DisasterRunbook {
         run("troupe reset --force");
         assertThat(control.file("/etc/troupe/pki")).doesNotExist();
         String options = "init --node-name=new --apiserver-advertise-address=" + control.address();
-        assertThat(run(commands("All control nodes are lost").replace("init", options)))
+        assertThat(runbook("All control nodes are lost").with("init", options).follow(shell))
                 .contains("Workers connect again by themselves.");
 
         ITMachines.awaitNodes(control, OLD_ADMIN, "new", "m2");
@@ -126,7 +126,7 @@ final class DisasterRunbook {
         kubectl("delete", "configmap", "kept");
         String pod = podState();
 
-        run(commands("Go back in time").replace("10m", revision));
+        runbook("Go back in time").with("10m", revision).follow(shell);
 
         kubectl("get", "configmap", "kept");
         ITMachines.awaitNodes(control, OLD_ADMIN, "new", "m2");

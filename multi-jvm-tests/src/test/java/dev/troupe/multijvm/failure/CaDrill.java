@@ -8,41 +8,33 @@ import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.Kubectl;
+import dev.troupe.multijvm.LocalShell;
+import dev.troupe.multijvm.Runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Runs the commands of docs/ca-rotation.md in a cluster with the workers node-2 and node-3. */
-final class CaRunbook {
+final class CaDrill {
     private static final String POD = "rotated";
     private static final String CA = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt";
 
     private final ClusterUnderTest cluster;
     private final Kubectl kubectl;
     private final CommandLineOfTroupe troupe;
-    private final String page;
+    private final LocalShell shell;
 
-    CaRunbook(ClusterUnderTest cluster, Kubectl kubectl) throws IOException {
+    CaDrill(ClusterUnderTest cluster, Kubectl kubectl) {
         this.cluster = cluster;
         this.kubectl = kubectl;
         this.troupe = new CommandLineOfTroupe(cluster.directory());
-        this.page = Files.readString(troupe.home().resolve("docs/ca-rotation.md"));
-    }
-
-    /** The words of each command in the first block below a heading, without the program's name. */
-    private List<String[]> commands(String heading) {
-        int begin = page.indexOf("```sh\n", page.indexOf("\n## " + heading + '\n')) + "```sh\n".length();
-        return page.substring(begin, page.indexOf("```", begin))
-                .lines()
-                .map(line -> line.substring(line.indexOf(' ') + 1).split(" "))
-                .toList();
+        this.shell = LocalShell.of(cluster);
     }
 
     void run() throws IOException {
-        List<String[]> expiry = commands("The CA expires");
-        List<String[]> leak = commands("The key has leaked");
+        List<Runbook> expiry = Runbook.of("ca-rotation.md", "The CA expires").steps();
+        List<Runbook> leak = Runbook.of("ca-rotation.md", "The key has leaked").steps();
         kubectl.run(
                 "run",
                 POD,
@@ -65,14 +57,13 @@ final class CaRunbook {
         cluster.node("node-3").resume();
         assertThat(waiting.err()).contains("the rotation waits for");
         assertThat(waiting.out()).doesNotContain("step 2");
-        assertThat(troupe.run(expiry.getFirst()))
+        assertThat(expiry.getFirst().follow(shell))
                 .contains("continuing the rotation", "node-3: done", "Both CAs are valid");
         assertThat(old.run("exec", POD, "--", "hostname")).isEqualTo(POD + '\n');
         Path alice = cluster.directory().resolve("alice.kubeconfig");
-        troupe.run(Stream.concat(Stream.of(expiry.get(1)), Stream.of("--output=" + alice))
-                .toArray(String[]::new));
+        expiry.get(1).follow(shell);
         assertThat(expiry.getLast()).isEqualTo(leak.getFirst());
-        assertThat(troupe.run(expiry.getLast())).contains("step 3 of 3", "The CA is replaced");
+        assertThat(expiry.getLast().follow(shell)).contains("step 3 of 3", "The CA is replaced");
 
         String after = Files.readString(authority);
         assertThat(after).containsOnlyOnce("BEGIN").isNotEqualTo(before);
@@ -86,8 +77,8 @@ final class CaRunbook {
         awaitTrue(
                 "the pod has the new CA",
                 () -> kubectl.run("exec", POD, "--", "cat", CA).equals(after));
-        kubectl.run(leak.get(1));
-        assertThat(troupe.run(leak.get(2))).contains("with a new key");
+        leak.get(1).follow(shell);
+        assertThat(leak.get(2).follow(shell)).contains("with a new key");
         assertThat(kubectl.run("get", "secret", POD, "-o", "jsonpath={.data.k}"))
                 .isEqualTo("dg==");
         assertThat(container()).isEqualTo(container);
