@@ -41,6 +41,7 @@
     <module>add-ons</module>
     <module>backup</module>
     <module>cluster</module>
+    <module>simulation</module>
     <module>server</module>
     <module>cli</module>
     <module>tools/consistency-tests</module>
@@ -242,6 +243,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>scheduler-actor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

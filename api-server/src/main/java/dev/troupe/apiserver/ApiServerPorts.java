@@ -13,6 +13,7 @@ import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.simulation.Planner;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.serviceaccount.IssuerDocuments;
 import java.time.InstantSource;
@@ -32,6 +33,7 @@ import java.time.InstantSource;
  * @param leases renews the leases of workers, and reports the last renewals of all nodes
  * @param checks the checks of the health endpoints
  * @param cipher decrypts what only API servers may use
+ * @param planner says what would follow from a change
  */
 public record ApiServerPorts(
         Kinds kinds,
@@ -49,4 +51,44 @@ public record ApiServerPorts(
         NodeLeaseService leases,
         HealthChecks checks,
         ControlNodeCipher cipher,
-        InstantSource clock) {}
+        InstantSource clock,
+        Planner planner) {
+
+    /** For a server that makes no plans. */
+    public ApiServerPorts(
+            Kinds kinds,
+            Pki pki,
+            Tokens tokens,
+            IssuerDocuments issuer,
+            ObjectClient objects,
+            ChangeFeed feed,
+            RbacIndex roles,
+            HookTable hooks,
+            ClusterHistory history,
+            NodeAccess nodes,
+            NodeTrust link,
+            NodeJoinService admission,
+            NodeLeaseService leases,
+            HealthChecks checks,
+            ControlNodeCipher cipher,
+            InstantSource clock) {
+        this(
+                kinds,
+                pki,
+                tokens,
+                issuer,
+                objects,
+                feed,
+                roles,
+                hooks,
+                history,
+                nodes,
+                link,
+                admission,
+                leases,
+                checks,
+                cipher,
+                clock,
+                Planner.NONE);
+    }
+}

@@ -177,7 +177,7 @@ final class Wiring {
         routes.put("get why", new WhyRoute(parts, clients.logTails(ports.nodes(), ports.feed())));
         routes.put(
                 "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()));
-        routes.put("post plan", new PlanRoute(parts));
+        routes.put("post plan", new PlanRoute(ports.planner()));
         return new HistoryHandler(parts, routes);
     }
 

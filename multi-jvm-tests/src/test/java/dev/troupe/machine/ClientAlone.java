@@ -47,6 +47,10 @@ final class ClientAlone {
         assertThat(troupe("backup copy")).contains(HOME + "/copy: ");
         assertThat(troupe("token create --print-join-command")).contains("troupe join ");
         assertThat(troupe("user add ann")).contains("ann");
+        assertThat(
+                        run(
+                                "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: planned}}' | kubectl-troupe plan -f -"))
+                .contains("created  ConfigMap default/planned");
         assertThat(troupe("upgrade plan")).contains(machine.name());
         assertThat(troupe("image load " + images)).contains(machine.name() + ": docker.io/library/busybox");
     }

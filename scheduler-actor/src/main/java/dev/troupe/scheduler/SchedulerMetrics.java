@@ -1,5 +1,6 @@
 package dev.troupe.scheduler;
 
+import dev.troupe.protocol.simulation.SimulatedClock;
 import dev.troupe.scheduler.plan.PodInfo;
 import dev.troupe.scheduler.plan.SchedulingQueue;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -56,10 +57,14 @@ final class SchedulerMetrics {
     private final String profile;
     private final InstantSource clock;
 
+    /** False for the scheduler of a simulated copy. */
+    private final boolean counts;
+
     /** @param profile the scheduler's name */
     SchedulerMetrics(String profile, InstantSource clock) {
         this.profile = profile;
         this.clock = clock;
+        this.counts = !(clock instanceof SimulatedClock);
     }
 
     /**
@@ -77,10 +82,16 @@ final class SchedulerMetrics {
 
     /** The attempt has found a node, or that there is none. */
     void picked(Attempt attempt) {
+        if (!counts) {
+            return;
+        }
         ALGORITHM_DURATION.observe(secondsSince(attempt.began()));
     }
 
     void scheduled(Attempt attempt) {
+        if (!counts) {
+            return;
+        }
         count(attempt, "scheduled");
         POD_DURATION
                 .labelValues(
@@ -98,6 +109,9 @@ final class SchedulerMetrics {
     }
 
     private void count(Attempt attempt, String result) {
+        if (!counts) {
+            return;
+        }
         ATTEMPTS.labelValues(result, profile).inc();
         ATTEMPT_DURATION.labelValues(result, profile).observe(secondsSince(attempt.began()));
     }
@@ -115,7 +129,10 @@ final class SchedulerMetrics {
         pending(0, 0, 0);
     }
 
-    private static void pending(int active, int backingOff, int parked) {
+    private void pending(int active, int backingOff, int parked) {
+        if (!counts) {
+            return;
+        }
         PENDING.labelValues("active").set(active);
         PENDING.labelValues("backoff").set(backingOff);
         PENDING.labelValues("unschedulable").set(parked);

@@ -143,7 +143,7 @@ final class ControlNodeStart {
                 clock);
         Member member = joinCluster(system, layer, StartStep.await(shown));
         LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
-        ApiServer api = serveApi(system, layer, ports(layer, member, local));
+        ApiServer api = serveApi(system, layer, ports(system, layer, member, local));
         ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.leave());
         local.endpoint().whenSuccessorCalls(succession::saw);
         keepRunning(system, layer, member, api, succession);
@@ -235,7 +235,8 @@ final class ControlNodeStart {
         return new LocalNode(runtime, endpoint, agent);
     }
 
-    private ApiServerPorts ports(ObjectLayer layer, Member member, LocalNode local) throws IOException {
+    private ApiServerPorts ports(ActorSystem<?> system, ObjectLayer layer, Member member, LocalNode local)
+            throws IOException {
         AccessControl access = layer.access();
         Pki pki = member.certificates().pki();
         return new ApiServerPorts(
@@ -260,7 +261,8 @@ final class ControlNodeStart {
                         local.agent(),
                         member.singletons()),
                 access.cipher(),
-                clock);
+                clock,
+                PlannerSetup.of(system, config, layer, clock));
     }
 
     private ApiServer serveApi(ActorSystem<?> system, ObjectLayer layer, ApiServerPorts ports)

@@ -55,7 +55,10 @@ public final class WebhookClient {
 
     private final WebhookServices services;
     private final Egress egress;
-    private final Map<String, HttpClient> byAuthorities = new ConcurrentHashMap<>();
+    private final Map<String, HttpClient> byAuthorities;
+
+    /** The webhooks that are not called again; null if all are. */
+    private final @Nullable Map<WebhookAddress, CallFailure> failed;
 
     /** Started at the first call, and shared by all clients of a node. */
     private static final class Loop {
@@ -65,6 +68,23 @@ public final class WebhookClient {
     public WebhookClient(ChangeFeed feed, Egress egress) {
         this.egress = egress;
         this.services = new WebhookServices(feed);
+        this.byAuthorities = new ConcurrentHashMap<>();
+        this.failed = null;
+    }
+
+    private WebhookClient(WebhookClient shared) {
+        this.egress = shared.egress;
+        this.services = shared.services;
+        this.byAuthorities = shared.byAuthorities;
+        this.failed = new ConcurrentHashMap<>();
+    }
+
+    /**
+     * A client with the same connections, which repeats the first failure of a webhook instead of calling it again. In
+     * simulated time controllers retry at once, and each attempt would wait for the timeout.
+     */
+    public WebhookClient withoutRetries() {
+        return new WebhookClient(this);
     }
 
     /** The complete answer. */
@@ -77,12 +97,20 @@ public final class WebhookClient {
      * @throws CallFailure if there is none in time
      */
     Answer post(WebhookAddress address, byte[] body, Duration timeout, @Nullable String traceparent) {
+        CallFailure earlier = failed == null ? null : failed.get(address);
+        if (earlier != null) {
+            throw earlier;
+        }
         long end = System.nanoTime() + timeout.toNanos();
         String what = "Post \"" + address.url(seconds(timeout)) + "\": ";
         try {
             return post(address, options(address, timeout, traceparent), body, end);
         } catch (CallFailure failure) {
-            throw new CallFailure(what + failure.reason());
+            CallFailure named = new CallFailure(what + failure.reason());
+            if (failed != null) {
+                failed.put(address, named);
+            }
+            throw named;
         }
     }
 

@@ -1,18 +1,25 @@
 package dev.troupe.apiserver.simulation;
 
-import dev.troupe.api.ApiException;
-import dev.troupe.apiserver.history.HistoryParts;
 import dev.troupe.apiserver.history.HistoryRoute;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestBody;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.simulation.Planner;
 
 /** Says what would follow from a change. */
 public final class PlanRoute implements HistoryRoute {
-    public PlanRoute(HistoryParts parts) {}
+    private final Planner planner;
+
+    public PlanRoute(Planner planner) {
+        this.planner = planner;
+    }
 
     @Override
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
-        throw ApiException.noSuchPath();
+        requestContext.send(RequestBody.read(requestContext.request(), Planner.MAX_REQUEST_BYTES, requestContext.turn())
+                .thenCompose(body -> planner.plan(body, caller))
+                .thenApply(report -> Answer.json(200, report)));
     }
 }

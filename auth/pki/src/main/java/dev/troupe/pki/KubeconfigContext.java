@@ -118,6 +118,12 @@ public final class KubeconfigContext {
         return cluster.file();
     }
 
+    /** The namespace of the context, or else {@code default}. */
+    public String namespace() {
+        String namespace = Json.text(context, "namespace");
+        return namespace.isEmpty() ? "default" : namespace;
+    }
+
     /** The URL of the API. */
     public URI server() {
         String server = cluster.text("server");

@@ -56,7 +56,8 @@ class ArchitectureTest {
             Map.entry("cluster", "authentication persistence service"),
             Map.entry("addons", "pki"),
             Map.entry("backup", "persistence"),
-            Map.entry("server", "addons apiserver backup certificates cluster node scheduler storage vxlan workload"),
+            Map.entry("simulation", "apiserver cluster scheduler storage workload"),
+            Map.entry("server", "addons backup certificates node simulation vxlan"),
             Map.entry("cli", "server kubectl"));
 
     private static final Pattern API_PACKAGE = Pattern.compile("dev\\.troupe\\.(api(\\.\\w+)?)(\\..+)?");

@@ -1,5 +1,6 @@
 package dev.troupe.controller;
 
+import dev.troupe.protocol.simulation.SimulatedClock;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public final class WorkQueue<K> {
 
     /** @param name the controller in metrics; several queues may share it */
     public WorkQueue(String name, BackOff backOff, InstantSource clock) {
-        this.metrics = WorkQueueMetrics.of(name);
+        this.metrics = clock instanceof SimulatedClock ? WorkQueueMetrics.UNREGISTERED : WorkQueueMetrics.of(name);
         this.backOff = backOff;
         this.clock = clock;
     }

@@ -44,6 +44,9 @@ final class WorkQueueMetrics {
 
     private static final Map<String, WorkQueueMetrics> BY_NAME = new ConcurrentHashMap<>();
 
+    /** For the controllers of a simulated copy; nobody reads it. */
+    static final WorkQueueMetrics UNREGISTERED = unregistered();
+
     private final GaugeDataPoint depth;
     private final CounterDataPoint adds;
     private final CounterDataPoint retries;
@@ -51,11 +54,41 @@ final class WorkQueueMetrics {
     private final DistributionDataPoint work;
 
     private WorkQueueMetrics(String name) {
-        this.depth = DEPTH.labelValues(name);
-        this.adds = ADDS.labelValues(name);
-        this.retries = RETRIES.labelValues(name);
-        this.wait = WAIT.labelValues(name);
-        this.work = WORK.labelValues(name);
+        this(
+                DEPTH.labelValues(name),
+                ADDS.labelValues(name),
+                RETRIES.labelValues(name),
+                WAIT.labelValues(name),
+                WORK.labelValues(name));
+    }
+
+    private WorkQueueMetrics(
+            GaugeDataPoint depth,
+            CounterDataPoint adds,
+            CounterDataPoint retries,
+            DistributionDataPoint wait,
+            DistributionDataPoint work) {
+        this.depth = depth;
+        this.adds = adds;
+        this.retries = retries;
+        this.wait = wait;
+        this.work = work;
+    }
+
+    private static WorkQueueMetrics unregistered() {
+        Counter counter =
+                Counter.builder().name("unregistered").withoutExemplars().build();
+        Histogram histogram = Histogram.builder()
+                .name("unregistered")
+                .classicOnly()
+                .withoutExemplars()
+                .build();
+        return new WorkQueueMetrics(
+                Gauge.builder().name("unregistered").withoutExemplars().build(),
+                counter,
+                counter,
+                histogram,
+                histogram);
     }
 
     private static Histogram seconds(String name, String help) {

@@ -34,6 +34,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         ConsoleAppender<ILoggingEvent> out = new ConsoleAppender<>();
         out.setContext(loggers);
         out.setEncoder(encoder);
+        out.addFilter(new SimulationFilter());
         out.start();
         new LogLevels(loggers).start(Level.toLevel(System.getProperty(LEVEL), Level.INFO));
         loggers.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(out);

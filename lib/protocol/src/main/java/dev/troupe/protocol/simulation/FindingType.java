@@ -1,0 +1,47 @@
+package dev.troupe.protocol.simulation;
+
+import java.util.Locale;
+
+/** What a plan can find. A problem fails a pipeline; a warning does so only on request. */
+public enum FindingType {
+    /** The API refuses an object of the input. */
+    REFUSED(true),
+    /** Admission or a quota refuses what a controller creates. */
+    PODS_REFUSED(true),
+    NO_NODE(true),
+    /** A pod needs a ConfigMap, a Secret or a key that does not exist. */
+    CANNOT_START(true),
+    STUCK_ROLLOUT(true),
+    /** A workload that has not changed loses pods. */
+    UNAVAILABLE(true),
+    FAILED_JOB(true),
+    NO_ENDPOINTS(true),
+    DRAIN_BLOCKED(true),
+    /** A pod without a controller stops. */
+    NOT_REPLACED(true),
+    NO_CONTROL_PLANE(true),
+    PREEMPTED(false),
+    /** A Service has no endpoints for a while. */
+    INTERRUPTED(false),
+    /** A drain deletes the content of an emptyDir. */
+    DATA_LOST(false),
+    /** The API or a controller warns. */
+    WARNING(false),
+    /** The result depends on a program that the copy does not run. */
+    NOT_SIMULATED(false);
+
+    private final boolean problem;
+
+    FindingType(boolean problem) {
+        this.problem = problem;
+    }
+
+    public boolean isProblem() {
+        return problem;
+    }
+
+    /** Its name in reports and options: {@code no-node}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

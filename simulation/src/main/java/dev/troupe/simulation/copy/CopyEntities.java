@@ -1,0 +1,103 @@
+package dev.troupe.simulation.copy;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Kinds;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.object.WriteResponse;
+import dev.troupe.resource.custom.CustomStrategy;
+import dev.troupe.resource.plan.AllocationRequest;
+import dev.troupe.resource.plan.Decision;
+import dev.troupe.resource.plan.ObjectEngine;
+import dev.troupe.resource.plan.ResourceStrategy;
+import java.time.InstantSource;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The entities of a copy: the real engine decides about each write, and the result goes to the copy's feed. */
+final class CopyEntities implements ObjectClient {
+    private final CopyFeed feed;
+    private final Kinds kinds;
+    private final Map<String, ResourceStrategy> strategies;
+    private final InstantSource clock;
+    private final Map<KindDefinition, ObjectEngine> engines = new IdentityHashMap<>();
+
+    CopyEntities(CopyFeed feed, Kinds kinds, Map<String, ResourceStrategy> strategies, InstantSource clock) {
+        this.feed = feed;
+        this.kinds = kinds;
+        this.strategies = strategies;
+        this.clock = clock;
+    }
+
+    @Override
+    public CompletionStage<StoredObject> get(ResourceKey key) {
+        return feed.find(key)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> CompletableFuture.failedFuture(ApiException.notFound(key)));
+    }
+
+    @Override
+    public CompletionStage<WriteResponse> write(WriteRequest request) {
+        return write(request, Map.of());
+    }
+
+    private CompletionStage<WriteResponse> write(WriteRequest request, Map<String, String> allocated) {
+        synchronized (feed) {
+            try {
+                ObjectEngine engine = engine(request.key());
+                StoredObject before = feed.find(request.key()).orElse(null);
+                return switch (engine.decide(before, request, allocated, "", clock.instant())) {
+                    case Decision.Answer(var answer) -> CompletableFuture.completedFuture(answer);
+                    case Decision.Allocate missing ->
+                        engine.allocator()
+                                .allocate(
+                                        request.key(),
+                                        missing.requests(),
+                                        request.options().dryRun())
+                                .thenCompose(granted -> write(request, missing.with(granted)));
+                    case Decision.Persist persist ->
+                        request.options().dryRun()
+                                ? CompletableFuture.completedFuture(
+                                        persist.answer().at(before == null ? 0 : before.revision()))
+                                : commit(engine, before, persist);
+                };
+            } catch (ApiException refusal) {
+                return CompletableFuture.failedFuture(refusal);
+            }
+        }
+    }
+
+    private CompletionStage<WriteResponse> commit(
+            ObjectEngine engine, @Nullable StoredObject before, Decision.Persist persist) {
+        ResourceKey key = persist.entry().key();
+        StoredObject after = persist.entry().state().object();
+        WriteResponse written = persist.answer().at(feed.commit(key, after));
+        List<AllocationRequest> unused = engine.released(before, after);
+        return unused.isEmpty()
+                ? CompletableFuture.completedFuture(written)
+                : engine.allocator().release(key, unused).thenApply(_ -> written);
+    }
+
+    private ObjectEngine engine(ResourceKey key) {
+        KindDefinition kind = kinds.find(key.resource());
+        if (kind == null) {
+            throw ApiException.notFound(key);
+        }
+        return engines.computeIfAbsent(
+                kind,
+                _ -> new ObjectEngine(
+                        kind,
+                        kind.isCustom()
+                                ? new CustomStrategy(kind)
+                                : strategies.getOrDefault(key.resource(), ResourceStrategy.PASSIVE),
+                        () -> UUID.randomUUID().toString()));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.troupe.simulation.copy;
+
+import com.typesafe.config.Config;
+import dev.troupe.admission.CopyHooks;
+import dev.troupe.api.Kinds;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.rbac.RbacIndex;
+import dev.troupe.resource.plan.ResourceStrategy;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What a copy takes from the node.
+ *
+ * @param feed the cluster's; it is only read
+ * @param config the node's settings
+ * @param controllers makes the controllers of objects, by resource, for the kinds of a copy
+ */
+public record CopyParts(
+        ChangeFeed feed,
+        Kinds kinds,
+        CopyHooks hooks,
+        Config config,
+        Strategies strategies,
+        Function<Kinds, Map<String, Controller>> controllers,
+        InstantSource clock) {
+
+    /** Makes the strategies of kinds for a copy. */
+    public interface Strategies {
+        /** @param context through which addresses and ports are allocated */
+        Map<String, ResourceStrategy> of(Supplier<Controller.Context> context, RbacIndex roles);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.troupe.simulation.report;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.protocol.object.StoredObject;
+
+/**
+ * An object that a report may name.
+ *
+ * @param namespace empty if its kind has none
+ */
+public record Subject(String kind, String namespace, String name) {
+    public static Subject of(StoredObject object) {
+        return new Subject(object.kind(), object.key().namespace(), object.key().name());
+    }
+
+    void putInto(ObjectNode entry) {
+        entry.put("kind", kind);
+        if (!namespace.isEmpty()) {
+            entry.put("namespace", namespace);
+        }
+        entry.put("name", name);
+    }
+
+    @Override
+    public String toString() {
+        return kind + ' ' + (namespace.isEmpty() ? "" : namespace + '/') + name;
+    }
+}
