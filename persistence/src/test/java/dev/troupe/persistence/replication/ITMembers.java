@@ -22,7 +22,6 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
-import dev.troupe.protocol.history.SecretErasure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -152,22 +151,6 @@ class ITMembers {
         assertThat(value("c", map("largest")).length()).isEqualTo(RaftOptions.MAX_ENTRY_BYTES - 1000);
     }
 
-    /** A deleted Secret is kept until one member gets the order to erase it. */
-    private void eraseOnAllThatRun(long deletion) {
-        await().atMost(TestMembers.PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                members.node("b").persistence().history().kept().secrets(""))
-                        .hasSize(1));
-        members.node("a").put(SecretErasure.of(deletion), "");
-        members.node("a").delete(SecretErasure.of(deletion));
-        for (String name : List.of("a", "b")) {
-            await().atMost(TestMembers.PATIENCE)
-                    .untilAsserted(() -> assertThat(members.query(name, SECRET_ROWS))
-                            .filteredOn(EntryCodec.ERASED::equals)
-                            .hasSize(4));
-        }
-    }
-
     @Test
     @Order(3)
     void aMemberThatWasAwayDuringAPurgeCopiesADatabase() throws Exception {
@@ -175,7 +158,7 @@ class ITMembers {
         node.put(secret("deleted"), "hunter2");
         members.stop("c");
         node.put(map("meanwhile"), "one");
-        eraseOnAllThatRun(node.delete(secret("deleted")).revision());
+        node.delete(secret("deleted"));
         assertThat(node.persistence().history().rotateSecretKey()).isPositive();
         node.put(secret("late"), "hunter3");
         long compacted = node.put(map("meanwhile"), "two").revision();
@@ -204,7 +187,7 @@ class ITMembers {
         assertThat(members.node("c").persistence().history().extent().compacted())
                 .isEqualTo(compacted);
         List<String> rows = members.query("a", SECRET_ROWS);
-        assertThat(rows).contains(EntryCodec.ERASED).hasSize(4);
+        assertThat(rows).contains(EntryCodec.ERASED).hasSize(3);
         for (String name : List.of("b", "c")) {
             await().untilAsserted(
                             () -> assertThat(members.query(name, SECRET_ROWS)).isEqualTo(rows));

@@ -72,7 +72,6 @@ final class TestMembers implements AutoCloseable {
                 join,
                 "troupe.persistence.replication.kept-log-size",
                 "1 MiB"));
-        settings.put("troupe.keep-deleted.secrets", "1h");
         EmbeddedSettings embedded = TestDatabase.settings(root.resolve(name));
         settings.put(
                 "troupe.persistence.embedded.directory", embedded.directory().toString());

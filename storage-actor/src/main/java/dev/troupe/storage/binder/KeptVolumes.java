@@ -50,14 +50,11 @@ final class KeptVolumes {
     void claimDeleted(Claim claim, @Nullable Volume volume) {
         // A StatefulSet that shrinks also gives claims to their pods, but their names end with that of the pod.
         String name = claim.object().key().name();
-        boolean isOfPod = claim.object()
-                .tree()
-                .at("/metadata/ownerReferences")
-                .valueStream()
-                .anyMatch(owner -> Json.text(owner, "apiVersion").equals("v1")
-                        && Json.text(owner, "kind").equals("Pod")
-                        && name.startsWith(Json.text(owner, "name") + '-')
-                        && !name.endsWith(Json.text(owner, "name")));
+        boolean isOfPod = claim.object().header().owners().stream()
+                .anyMatch(owner -> owner.apiVersion().equals("v1")
+                        && owner.kind().equals("Pod")
+                        && name.startsWith(owner.name() + '-')
+                        && !name.endsWith(owner.name()));
         if (isOfPod && volume != null && volume.isFor(claim)) {
             ephemeral.add(volume.name());
         }
