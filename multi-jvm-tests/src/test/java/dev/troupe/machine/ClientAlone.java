@@ -44,6 +44,7 @@ final class ClientAlone {
         assertThat(troupe("why namespace/default")).contains("created Namespace default");
         assertThat(troupe("replay -o yaml")).contains("kube-system");
         assertThat(troupe("at 0s -- sh -c 'cat $KUBECONFIG'")).contains("/troupe/at/");
+        assertThat(troupe("undo --user nobody --since 1 --dry-run")).contains("Nothing to undo.");
         assertThat(troupe("backup copy")).contains(HOME + "/copy: ");
         assertThat(troupe("token create --print-join-command")).contains("troupe join ");
         assertThat(troupe("user add ann")).contains("ann");

@@ -1,0 +1,136 @@
+package dev.troupe.cli.undo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.cli.history.Moment;
+import dev.troupe.cli.undo.plan.Selection;
+import dev.troupe.cli.undo.plan.Timeline;
+import dev.troupe.cli.undo.plan.UndoPlan;
+import dev.troupe.pki.client.RestResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The history that an undo needs, and the changes in it that the user means.
+ *
+ * @param namespace the only one that it concerns; empty if there is no such limit
+ * @param head the newest revision when it was read
+ */
+record Survey(Map<ResourceKey, Timeline> timelines, Selection selection, String namespace, long head) {
+
+    /** One answer of {@code /troupe/versions}. */
+    private record Versions(JsonNode first, Map<ResourceKey, Timeline> timelines) {
+        long number(String name) {
+            return first.path(name).asLong();
+        }
+    }
+
+    /** @throws IOException if the cluster refuses, or there is nothing in the history that the request could mean */
+    static Survey read(UndoApi api, UndoRequest request) throws IOException {
+        Map<String, String> query = new LinkedHashMap<>();
+        query.put("namespace", request.namespace());
+        put(query, "after", request.to());
+        put(query, "since", request.since());
+        put(query, "until", request.until());
+        if (request.object().isEmpty() && request.hasPeriod()) {
+            Versions all = versions(api, query);
+            return new Survey(all.timelines, period(all, request, null), request.namespace(), all.number("head"));
+        }
+        String object = request.object().isEmpty() ? "namespace/" + request.namespace() : request.object();
+        query.put("object", object);
+        Versions own = versions(api, query);
+        if (own.timelines.isEmpty()) {
+            String namespace = request.namespace().isEmpty() ? "default" : request.namespace();
+            throw new IOException("there is no history of " + object
+                    + (request.object().isEmpty() ? "" : " (namespace " + namespace + ", if namespaced)")
+                    + " that you may read");
+        }
+        Timeline timeline = own.timelines.values().iterator().next();
+        boolean isNamespace = timeline.key().resource().equals(Resources.NAMESPACES);
+        if (request.object().isEmpty()
+                && timeline.present().exists()
+                && timeline.unfinishedDeletion().isEmpty()) {
+            throw new IOException(
+                    "the namespace " + request.namespace() + " exists; say how far to go back, with --to MOMENT");
+        }
+        Selection selection = request.hasPeriod()
+                ? period(own, request, isNamespace ? null : timeline.key())
+                : lastChange(timeline, own.number("compacted"));
+        return around(api, timeline, selection, own.number("head"));
+    }
+
+    /** Adds the objects that the creation or deletion of this one concerns. */
+    private static Survey around(UndoApi api, Timeline timeline, Selection selection, long head) throws IOException {
+        ResourceKey key = timeline.key();
+        String namespace = key.resource().equals(Resources.NAMESPACES) ? key.name() : key.namespace();
+        Map<ResourceKey, Timeline> timelines = new TreeMap<>();
+        if (selection.after() < head && (selection.object() == null || timeline.changesExistenceIn(selection))) {
+            timelines.putAll(versions(
+                            api, Map.of("namespace", namespace, "since", Long.toString(selection.after() + 1)))
+                    .timelines);
+        }
+        timelines.put(key, timeline);
+        return new Survey(timelines, selection, namespace, head);
+    }
+
+    private static Selection period(Versions versions, UndoRequest request, @Nullable ResourceKey object) {
+        long after = versions.number("after");
+        long upTo = versions.number("upTo");
+        if (upTo < after) {
+            throw new IllegalArgumentException("--until is before --since");
+        }
+        return new Selection(after, upTo, request.user(), object);
+    }
+
+    private static Selection lastChange(Timeline timeline, long compacted) throws IOException {
+        long revision = timeline.unfinishedDeletion().or(timeline::lastChange).orElse(0L);
+        if (revision <= compacted) {
+            throw new IOException("no person has changed " + timeline.key()
+                    + (compacted > 0 ? " since revision " + compacted + ", where the history begins" : ""));
+        }
+        return new Selection(revision - 1, revision, "", timeline.key());
+    }
+
+    private static void put(Map<String, String> query, String name, @Nullable Moment moment) {
+        if (moment != null) {
+            query.put(name, moment.value());
+        }
+    }
+
+    private static Versions versions(UndoApi api, Map<String, String> query) throws IOException {
+        RestResponse answer = api.history("versions", query);
+        if (answer.missing()) {
+            throw new IOException(
+                    "this cluster cannot undo: it runs an older version of Troupe, or is no Troupe cluster");
+        }
+        List<JsonNode> lines = UndoApi.lines(answer);
+        return new Versions(lines.getFirst(), Timeline.of(lines.subList(1, lines.size())));
+    }
+
+    /** The arguments that select all objects that a plan writes, which may be more than the named one. */
+    List<String> reverseScope(UndoPlan plan) {
+        if (plan.steps().stream().allMatch(step -> step.key().equals(selection.object()))) {
+            return scope();
+        }
+        return namespace.isEmpty() ? List.of() : List.of("-n", namespace);
+    }
+
+    /** The arguments that select the same objects. */
+    List<String> scope() {
+        List<String> words = new ArrayList<>();
+        ResourceKey object = selection.object();
+        if (object != null && !object.resource().equals(Resources.NAMESPACES)) {
+            words.add(object.resource() + '/' + object.name());
+        }
+        if (!namespace.isEmpty()) {
+            words.addAll(List.of("-n", namespace));
+        }
+        return words;
+    }
+}

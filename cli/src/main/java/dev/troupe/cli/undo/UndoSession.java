@@ -1,0 +1,203 @@
+package dev.troupe.cli.undo;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.GoDuration;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.undo.plan.Action;
+import dev.troupe.cli.undo.plan.DeclaredState;
+import dev.troupe.cli.undo.plan.Selection;
+import dev.troupe.cli.undo.plan.Step;
+import dev.troupe.cli.undo.plan.Timeline;
+import dev.troupe.cli.undo.plan.UndoPlan;
+import dev.troupe.cli.undo.plan.UndoPlanner;
+import dev.troupe.cli.undo.plan.Version;
+import dev.troupe.pki.client.RestResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One run of {@code troupe undo}: {@link #plan}, and then {@link #write} if the user agrees. */
+public final class UndoSession implements AutoCloseable {
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
+
+    private final UndoApi api;
+    private final UndoRequest request;
+    private final Survey survey;
+    private final FormerVolumes volumes;
+    private final UndoReport report;
+    private final Map<ResourceKey, Result> results = new LinkedHashMap<>();
+    private String reverse = "";
+
+    private UndoSession(UndoApi api, UndoRequest request, Consumer<String> progress) throws IOException {
+        this.api = api;
+        this.request = request;
+        Survey read = Survey.read(api, request);
+        sayMoments(read.selection(), progress);
+        UndoPlan plan = UndoPlanner.plan(read.timelines(), read.selection(), request.exclusions());
+        if (waitForDeletions(read, plan, progress)) {
+            read = Survey.read(api, request.within(read.selection()));
+            plan = UndoPlanner.plan(read.timelines(), read.selection(), request.exclusions());
+        }
+        this.survey = read;
+        this.volumes = new FormerVolumes(api, read.namespace());
+        this.report =
+                new UndoReport(read.selection(), new Rehearsal(api, volumes, request.timeout(), plan).run(), results);
+    }
+
+    /**
+     * Makes the plan, and changes nothing.
+     *
+     * @param progress receives lines for standard error
+     */
+    public static UndoSession plan(Credentials credentials, UndoRequest request, Consumer<String> progress)
+            throws IOException {
+        UndoApi api = new UndoApi(credentials);
+        try {
+            return new UndoSession(api, request, progress);
+        } catch (IOException | RuntimeException e) {
+            api.close();
+            throw e;
+        }
+    }
+
+    private void sayMoments(Selection selection, Consumer<String> progress) {
+        Stream.of(request.to(), request.since())
+                .filter(Objects::nonNull)
+                .forEach(moment -> progress.accept(moment.understood(selection.after())));
+        Stream.ofNullable(request.until()).forEach(moment -> progress.accept(moment.understood(selection.upTo())));
+    }
+
+    /** What a deletion takes with it is known only at its end, and the name is not free before. Returns whether it has waited. */
+    private boolean waitForDeletions(Survey read, UndoPlan plan, Consumer<String> progress) throws IOException {
+        boolean waited = false;
+        for (Step step : plan.steps()) {
+            Version present =
+                    Objects.requireNonNull(read.timelines().get(step.key())).present();
+            if (step.action() == Action.CREATE && !present.gone()) {
+                progress.accept("Waiting until the deletion of " + step.key() + " has finished");
+                if (!api.waitUntilGone(step, request.timeout())) {
+                    List<String> finalizers = present.metadata().finalizers();
+                    throw new IOException(
+                            step.key() + " is still being deleted after " + GoDuration.text(request.timeout())
+                                    + (finalizers.isEmpty()
+                                            ? ""
+                                            : ", with the finalizers " + String.join(", ", finalizers))
+                                    + ", and a deletion cannot be called off; nothing was changed. Run this again when it is gone");
+                }
+                waited = true;
+            }
+        }
+        return waited;
+    }
+
+    public List<String> planLines() {
+        return report.planLines();
+    }
+
+    public List<String> resultLines() {
+        return report.resultLines();
+    }
+
+    public boolean hasSteps() {
+        return !report.plan().steps().isEmpty();
+    }
+
+    /** 0 if all is back, 3 if conflicts or losses remain, 1 if a write was refused. */
+    public int exitCode() {
+        return report.exitCode();
+    }
+
+    /** @throws IOException if the cluster stops answering; the results tell how far it has come */
+    public void write() throws IOException {
+        new UndoRun(api, volumes, request.timeout(), report.plan(), survey.selection(), results).run();
+        if (exitCode() != 1) {
+            markFinished();
+        }
+        if (results.values().stream().anyMatch(Result::isDone)) {
+            long head = UndoApi.lines(api.history("extent", Map.of()))
+                    .getFirst()
+                    .path("head")
+                    .asLong();
+            if (head > survey.head()) {
+                reverse = command(survey.reverseScope(report.plan()), api.user(), survey.head(), head);
+            }
+        }
+    }
+
+    /** Also after an earlier run, whose command may have named the namespace in another way. */
+    private void markFinished() throws IOException {
+        for (Timeline timeline : survey.timelines().values()) {
+            ResourceKey key = timeline.key();
+            boolean marked = timeline.unfinishedDeletion()
+                    .filter(revision -> revision == survey.selection().upTo())
+                    .isPresent();
+            if (marked
+                    || (key.equals(survey.selection().object())
+                            && report.plan().creates(key)
+                            && report.plan().steps().size() > 1)) {
+                ObjectNode patch = Json.object();
+                patch.putObject("metadata").putObject("annotations").putNull(DeclaredState.UNFINISHED);
+                RestResponse answer =
+                        api.patch(Json.text(timeline.present().object(), "apiVersion"), key, patch, false);
+                if (!answer.ok() && !answer.missing()) {
+                    results.put(
+                            key,
+                            Result.refused("cannot remove the annotation " + DeclaredState.UNFINISHED + ": "
+                                    + answer.message()));
+                }
+            }
+        }
+    }
+
+    /** The command that undoes the same changes, however much later. */
+    public String repeatCommand() {
+        Selection selection = survey.selection();
+        String command = request.to() == null
+                ? command(survey.scope(), selection.user(), selection.after(), selection.upTo())
+                : words(Stream.concat(survey.scope().stream(), Stream.of("--to", Long.toString(selection.after()))));
+        return command
+                + request.exclusions().stream()
+                        .map(exclusion -> " --exclude " + quoted(exclusion.text()))
+                        .collect(Collectors.joining());
+    }
+
+    /** The command that undoes this undo; empty if it has written nothing. */
+    public String reverseCommand() {
+        return reverse;
+    }
+
+    private static String command(List<String> scope, String user, long after, long upTo) {
+        List<String> words = new ArrayList<>(scope);
+        if (!user.isEmpty()) {
+            words.addAll(List.of("--user", user));
+        }
+        words.addAll(List.of("--since", Long.toString(after + 1), "--until", Long.toString(upTo)));
+        return words(words.stream());
+    }
+
+    private static String words(Stream<String> words) {
+        return words.map(UndoSession::quoted).collect(Collectors.joining(" ", "troupe undo ", ""));
+    }
+
+    private static String quoted(String word) {
+        return PLAIN_WORD.matcher(word).matches() ? word : '\'' + word.replace("'", "'\\''") + '\'';
+    }
+
+    public ObjectNode json() {
+        return report.json().put("repeat", repeatCommand()).put("reverse", reverse);
+    }
+
+    @Override
+    public void close() {
+        api.close();
+    }
+}

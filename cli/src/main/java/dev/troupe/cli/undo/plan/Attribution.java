@@ -1,0 +1,109 @@
+package dev.troupe.cli.undo.plan;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.view.OwnerReferenceView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds who is behind each change. What controllers do to carry out a deletion belongs to the person who asked for it. */
+final class Attribution {
+    private final Selection selection;
+    private final Map<ResourceKey, Timeline> timelines;
+    private final Map<String, Deletion> deletionsByUid = new HashMap<>();
+
+    private record Deletion(Timeline timeline, int index) {}
+
+    Attribution(Selection selection, Map<ResourceKey, Timeline> timelines) {
+        this.selection = selection;
+        this.timelines = timelines;
+        for (Timeline timeline : timelines.values()) {
+            for (int index = 1; index < timeline.versions().size(); index++) {
+                if (timeline.changesExistence(index) && !timeline.at(index).exists()) {
+                    deletionsByUid.put(timeline.at(index).metadata().uid(), new Deletion(timeline, index));
+                }
+            }
+        }
+    }
+
+    /** The author of each version. */
+    List<Author> authors(Timeline timeline) {
+        return IntStream.range(0, timeline.versions().size())
+                .mapToObj(index -> author(timeline, index))
+                .toList();
+    }
+
+    private Author author(Timeline timeline, int index) {
+        Version change = timeline.at(index);
+        if (index == 0) {
+            return new Author(Author.Role.OTHER, change.user(), change.revision());
+        }
+        if (timeline.isByPerson(index)) {
+            boolean selected = selection.covers(timeline.key(), change);
+            return new Author(selected ? Author.Role.SELECTED : Author.Role.OTHER, change.user(), change.revision());
+        }
+        Optional<Author> behind = cause(timeline, index).map(cause -> author(cause.timeline(), cause.index()));
+        if (isSelectedLoss(timeline, index, behind.isPresent())) {
+            return new Author(Author.Role.SELECTED, behind.map(Author::user).orElse(change.user()), change.revision());
+        }
+        return behind.orElse(new Author(Author.Role.CONTROLLER, change.user(), change.revision()));
+    }
+
+    /** A deletion by a controller counts if the user names its object, or if its cause may lie outside the namespace. */
+    private boolean isSelectedLoss(Timeline timeline, int index, boolean causeKnown) {
+        Version change = timeline.at(index);
+        if (change.exists()
+                || !timeline.changesExistence(index)
+                || !selection.covers(change.revision())
+                || !selection.user().isEmpty()) {
+            return false;
+        }
+        return selection.object() == null
+                ? !causeKnown
+                        && (Derivation.isCustom(timeline.key())
+                                || !change.metadata().ownerReferences().isEmpty())
+                : timeline.key().equals(selection.object());
+    }
+
+    /** The earlier deletion that made a controller delete this object, or take an owner from it. */
+    private Optional<Deletion> cause(Timeline timeline, int index) {
+        Version before = timeline.at(index - 1);
+        Version after = timeline.at(index);
+        if (!before.exists()) {
+            return Optional.empty();
+        }
+        Set<String> remaining = after.exists()
+                ? after.metadata().ownerReferences().stream()
+                        .map(OwnerReferenceView::uid)
+                        .collect(Collectors.toSet())
+                : Set.of();
+        Stream<Deletion> owners = before.metadata().ownerReferences().stream()
+                .filter(owner -> !remaining.contains(owner.uid()) && !(after.exists() && owner.controller()))
+                .flatMap(owner -> Stream.ofNullable(deletionsByUid.get(owner.uid())));
+        Stream<Deletion> containers = after.exists()
+                ? Stream.empty()
+                : Derivation.containersOf(timeline.key()).stream()
+                        .flatMap(key -> underWay(key, after.revision()).stream());
+        return Stream.concat(containers, owners)
+                .filter(cause -> cause.timeline().at(cause.index()).revision() < after.revision())
+                .findFirst();
+    }
+
+    /** The deletion of a name that was the last word on it at a revision. */
+    private Optional<Deletion> underWay(ResourceKey key, long revision) {
+        Timeline timeline = timelines.get(key);
+        if (timeline == null) {
+            return Optional.empty();
+        }
+        return timeline.versions().reversed().stream()
+                .filter(version -> version.revision() < revision)
+                .findFirst()
+                .filter(version -> !version.exists())
+                .map(version -> deletionsByUid.get(version.metadata().uid()));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.troupe.cli.undo.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.UserInfo;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UndoPlannerTest {
+    private static final String AUTOSCALER =
+            UserInfo.controller("horizontal-pod-autoscaler").user();
+    private static final String COLLECTOR =
+            UserInfo.controller("generic-garbage-collector").user();
+
+    private final List<JsonNode> lines = new ArrayList<>();
+
+    /** @param user empty for the state at the beginning */
+    private void row(String user, String type, String path, String yaml) throws IOException {
+        ResourceKey key = ResourceKey.parse(path);
+        ObjectNode object = (ObjectNode) new YAMLMapper().readTree('{' + yaml + '}');
+        Json.child(object, "metadata").put("name", key.name()).putIfAbsent("uid", TextNode.valueOf(key.name()));
+        lines.add(Json.object()
+                .put("revision", lines.size() + 1)
+                .put("user", user)
+                .put("type", type)
+                .put("resource", key.resource())
+                .put("namespace", key.namespace())
+                .put("name", key.name())
+                .set("object", object));
+    }
+
+    /** Versions of one Deployment: its first spec, and then a user and a spec for each change. */
+    private void deployment(String first, String... changes) throws IOException {
+        row("", "", "deployments.apps/n/web", "spec: {" + first + '}');
+        for (int index = 0; index < changes.length; index += 2) {
+            row(changes[index], "UPDATED", "deployments.apps/n/web", "spec: {" + changes[index + 1] + '}');
+        }
+    }
+
+    private UndoPlan undo(String user) {
+        return UndoPlanner.plan(Timeline.of(lines), new Selection(0, Long.MAX_VALUE, user, null), List.of());
+    }
+
+    private static String spec(UndoPlan plan) {
+        return plan.steps().getFirst().wanted().path("spec").toString().replace("\"", "");
+    }
+
+    @Test
+    void leavesReplicasToAnAutoscaler() throws IOException {
+        deployment(
+                "replicas: 1, paused: false",
+                "alice",
+                "replicas: 2, paused: true",
+                AUTOSCALER,
+                "replicas: 5, paused: true");
+        UndoPlan plan = undo("");
+        assertThat(spec(plan)).isEqualTo("{replicas:5,paused:false}");
+        assertThat(plan.notes()).extracting(Note::type).containsExactly(Note.Type.LEFT);
+    }
+
+    @Test
+    void putsAnElementBackInItsPlaceAmongThoseOfOthers() throws IOException {
+        deployment(
+                "env: [{name: a}, {name: b}, {name: c}]",
+                "alice",
+                "env: [{name: a}, {name: c}]",
+                "bob",
+                "env: [{name: z}, {name: a}, {name: c}]");
+        assertThat(spec(undo("alice"))).isEqualTo("{env:[{name:z},{name:a},{name:b},{name:c}]}");
+    }
+
+    @Test
+    void doesNotLeaveHalfOfWhatSomebodyHasBuiltOn() throws IOException {
+        deployment("", "alice", "probe: {path: a}", "bob", "probe: {path: a, period: 5}");
+        assertThat(undo("alice").steps()).isEmpty();
+        assertThat(undo("alice").notes())
+                .extracting(Note::message)
+                .containsExactly("spec.probe was changed later by bob (revision 3)");
+    }
+
+    @Test
+    void goesBackOnlyToTheValueOfSomebodyElse() throws IOException {
+        deployment(
+                "replicas: 1, args: [a]",
+                "alice",
+                "replicas: 2, args: [a, b]",
+                "bob",
+                "replicas: 3, args: [a, b, c]",
+                "alice",
+                "replicas: 4, args: [a, b, c, d]");
+        UndoPlan plan = undo("alice");
+        assertThat(spec(plan)).isEqualTo("{replicas:3,args:[a,b,c]}");
+        assertThat(plan.notes())
+                .extracting(Note::message)
+                .containsExactly("spec.args was changed later by bob (revision 3)");
+    }
+
+    @Test
+    void doesNotOverwriteAnObjectThatSomebodyElseHasCreatedAgain() throws IOException {
+        row("", "", "configmaps/n/c", "data: {a: old}");
+        row("alice", "DELETED", "configmaps/n/c", "data: {a: old}");
+        row("bob", "CREATED", "configmaps/n/c", "metadata: {uid: second}, data: {a: new}");
+        assertThat(undo("alice").steps()).isEmpty();
+        assertThat(undo("alice").notes()).extracting(Note::type).containsExactly(Note.Type.CONFLICT);
+        assertThat(undo("").steps())
+                .extracting(step -> step.wanted().at("/data/a").asText())
+                .containsExactly("old");
+    }
+
+    @Test
+    void createsTheClaimsOfAStatefulSetBeforeIt() throws IOException {
+        String claim =
+                "metadata: {ownerReferences: [{kind: StatefulSet, name: db, uid: db, controller: true}]}, spec: {volumeName: v}";
+        row("", "", "statefulsets.apps/n/db", "kind: StatefulSet");
+        row("", "", "persistentvolumeclaims/n/data-db-0", claim);
+        row("alice", "DELETED", "statefulsets.apps/n/db", "kind: StatefulSet");
+        row(COLLECTOR, "DELETED", "persistentvolumeclaims/n/data-db-0", claim);
+        assertThat(undo("alice").steps()).extracting(step -> step.key().name()).containsExactly("data-db-0", "db");
+        assertThat(undo("bob").steps()).isEmpty();
+    }
+
+    @Test
+    void namesWhatDestroysDataOrRunsAgain() throws IOException {
+        row("", "", "jobs.batch/n/migrate", "");
+        row("", "", "jobs.batch/n/expired", "");
+        row("alice", "DELETED", "jobs.batch/n/migrate", "status: {conditions: [{type: Complete, status: 'True'}]}");
+        row(UserInfo.controller("ttl-after-finished-controller").user(), "DELETED", "jobs.batch/n/expired", "");
+        row("alice", "CREATED", "persistentvolumeclaims/n/data", "");
+        assertThat(undo("").steps())
+                .flatExtracting(Step::warnings)
+                .containsExactly(
+                        "it had finished, and runs again",
+                        "deletes the content of the volume, unless that is retained or kept");
+    }
+
+    @Test
+    void doesNotCreateASecretWithoutItsContent() throws IOException {
+        row("", "", "secrets/n/db", "");
+        row("alice", "DELETED", "secrets/n/db", "");
+        lines.forEach(line -> ((ObjectNode) line).put("withheld", true));
+        assertThat(undo("").steps()).isEmpty();
+        assertThat(undo("").notes()).extracting(Note::type).containsExactly(Note.Type.LOST);
+    }
+
+    @Test
+    void seesWhetherAChangeAfterThePlanIsInTheWay() {
+        JsonNode planned = Json.read("{\"spec\":{\"a\":2,\"b\":1}}");
+        JsonNode patch = Json.read("{\"spec\":{\"a\":1}}");
+        assertThat(Differences.overwrites(patch, planned, Json.read("{\"spec\":{\"a\":2,\"b\":9}}")))
+                .isFalse();
+        assertThat(Differences.overwrites(patch, planned, Json.read("{\"spec\":{\"a\":3,\"b\":1}}")))
+                .isTrue();
+    }
+}
