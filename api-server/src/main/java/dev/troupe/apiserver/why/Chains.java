@@ -33,9 +33,9 @@ final class Chains {
     }
 
     /** @param effect finds the row to explain */
-    Answer answer(String question, String headline, Function<RowSearch, Numbered> effect) {
+    WhyAnswer answer(String question, String headline, Function<RowSearch, Numbered> effect) {
         RowSearch search = rows.anew();
-        List<Answer.Step> steps = new ArrayList<>();
+        List<WhyAnswer.Step> steps = new ArrayList<>();
         try {
             Optional<Numbered> next = Optional.of(effect.apply(search));
             while (next.isPresent()) {
@@ -44,20 +44,20 @@ final class Chains {
                 }
                 next = step(search, shown(next.get()), steps);
             }
-            return new Answer(question, headline, steps, null);
+            return new WhyAnswer(question, headline, steps, null);
         } catch (ChainEnd end) {
-            return new Answer(question, headline, steps, end.kind);
+            return new WhyAnswer(question, headline, steps, end.kind);
         }
     }
 
     /** Adds the step of a row, and returns the row that caused it; empty for a first cause. */
-    private Optional<Numbered> step(RowSearch search, Numbered row, List<Answer.Step> steps) {
+    private Optional<Numbered> step(RowSearch search, Numbered row, List<WhyAnswer.Step> steps) {
         JournalEntry entry = row.entry();
         Cause cause = entry.event().cause();
         Optional<Numbered> recorded =
                 cause == null || cause.revision() == 0 ? Optional.empty() : search.at(cause.revision());
         JournalEntry source = recorded.map(Numbered::entry).filter(visible).orElse(null);
-        steps.add(new Answer.Step(Sentences.of(search.before(row).entry().object(), entry, source), entry));
+        steps.add(new WhyAnswer.Step(Sentences.of(search.before(row).entry().object(), entry, source), entry));
         if (cause == null) {
             if (Origin.of(entry) == Origin.CONTROLLER) {
                 throw new ChainEnd(ChainEnd.Kind.UNRECORDED);

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param runs the runs of a pod's containers whose last lines help to understand it
  */
 record Explanation(
-        JournalEntry last, List<Answer> answers, @Nullable JournalEntry predecessor, List<ContainerRun> runs) {
+        JournalEntry last,
+        List<WhyAnswer> answers,
+        @Nullable JournalEntry predecessor,
+        List<ContainerRun> runs) {
 
     /**
      * @param visible whether the caller may see a row
@@ -34,7 +37,7 @@ record Explanation(
         String name = Sentences.name(last.entry().object());
         boolean pod = last.entry().key().resource().equals(Resources.PODS);
         boolean deleted = Chains.isDeleted(last.entry());
-        List<Answer> answers = new ArrayList<>();
+        List<WhyAnswer> answers = new ArrayList<>();
         Optional<Numbered> alive = Optional.of(last);
         if (deleted) {
             Optional<Numbered> request = found(rows, search -> search.start(last, Chains::isDeleted));
@@ -51,8 +54,7 @@ record Explanation(
         if (pod) {
             alive.ifPresent(row -> answers.addAll(new PodAnswers(rows, chains, row, deleted, warnings).all()));
         } else if (!deleted) {
-            Answer change = chains.answer(
-                    "changed", name + " was last changed", search -> search.lastChange(last, Differences::exist));
+            WhyAnswer change = lastChange(chains, last);
             if (isChange(change)) {
                 answers.add(change);
             }
@@ -70,6 +72,17 @@ record Explanation(
                 pod ? alive.map(row -> runs(row.entry().object(), deleted)).orElse(List.of()) : List.of());
     }
 
+    /** The search skips all rows of one generation, and with them changes of labels. */
+    private static WhyAnswer lastChange(Chains chains, Numbered last) {
+        StoredObject object = last.entry().object();
+        boolean specOnly = object.metadata().generation() > 0;
+        return chains.answer(
+                "changed",
+                (specOnly ? "The spec of " : "") + Sentences.name(object) + " was last changed",
+                search -> search.lastChange(
+                        last, specOnly ? ChangeSentence::existBeyondMetadata : ChangeSentence::exist));
+    }
+
     private static Optional<Numbered> found(RowSearch rows, Function<RowSearch, Numbered> search) {
         try {
             return Optional.of(search.apply(rows.anew()));
@@ -79,7 +92,7 @@ record Explanation(
     }
 
     /** The creation has an answer of its own, which also tells of a compaction. */
-    private static boolean isChange(Answer answer) {
+    private static boolean isChange(WhyAnswer answer) {
         if (answer.steps().isEmpty()) {
             return answer.end() != ChainEnd.Kind.COMPACTED;
         }
@@ -111,7 +124,7 @@ record Explanation(
                 .put("name", last.key().name())
                 .put("uid", last.object().header().uid())
                 .put("exists", last.exists());
-        json.putArray("answers").addAll(answers.stream().map(Answer::json).toList());
+        json.putArray("answers").addAll(answers.stream().map(WhyAnswer::json).toList());
         if (predecessor != null) {
             json.putObject("predecessor")
                     .put("uid", predecessor.object().header().uid())

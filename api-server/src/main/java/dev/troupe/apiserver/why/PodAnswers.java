@@ -40,8 +40,8 @@ final class PodAnswers {
         this.warnings = warnings;
     }
 
-    List<Answer> all() {
-        List<Answer> answers = new ArrayList<>();
+    List<WhyAnswer> all() {
+        List<WhyAnswer> answers = new ArrayList<>();
         PodStatusView status = pod.asPod().status();
         if (status.isFinished()) {
             boolean evicted = status.reason().equals("Evicted");
@@ -50,9 +50,9 @@ final class PodAnswers {
                     Sentences.name(pod) + (evicted ? " was evicted" : " has ended"),
                     search -> search.start(row, Chains::hasEnded)));
         } else if (status.phase().equals("Pending")) {
-            answers.add(Answer.of("pending", is + "Pending", pending()).and(warnings));
+            answers.add(WhyAnswer.of("pending", is + "Pending", pending()).and(warnings));
         } else if (!status.isReady()) {
-            answers.add(Answer.of("unready", is + "not ready", unready()).and(warnings));
+            answers.add(WhyAnswer.of("unready", is + "not ready", unready()).and(warnings));
         }
         ContainerRun.restarted(pod).stream().limit(MOST_RESTARTED).forEach(run -> answers.add(restart(run)));
         return answers;
@@ -107,7 +107,7 @@ final class PodAnswers {
         return waits.isEmpty() && !message.isEmpty() ? List.of(message) : waits;
     }
 
-    private Answer restart(ContainerRun run) {
+    private WhyAnswer restart(ContainerRun run) {
         int times = pod.asPod().status().containerStatus(run.container()).restartCount();
         String headline = "Container " + run.container() + " of " + Sentences.name(pod)
                 + switch (times) {
@@ -119,24 +119,24 @@ final class PodAnswers {
         try {
             reported = rows.anew().start(row, entry -> run.isIn(entry.object()));
         } catch (ChainEnd end) {
-            return new Answer("restarted", headline, List.of(new Answer.Step(run.text(pod), null)), end.kind);
+            return new WhyAnswer("restarted", headline, List.of(new WhyAnswer.Step(run.text(pod), null)), end.kind);
         }
         JournalEntry entry = reported.entry();
-        List<Answer.Step> steps = new ArrayList<>(List.of(new Answer.Step(run.text(pod), entry)));
+        List<WhyAnswer.Step> steps = new ArrayList<>(List.of(new WhyAnswer.Step(run.text(pod), entry)));
         Optional<String> stopped = run.stoppedIn(entry);
         stopped.ifPresent(
-                why -> steps.add(new Answer.Step(Sentences.actor(entry, null) + " stopped it: " + why, entry)));
+                why -> steps.add(new WhyAnswer.Step(Sentences.actor(entry, null) + " stopped it: " + why, entry)));
         if (stopped.filter(why -> why.contains("definition changed") || why.contains("resize"))
                 .isEmpty()) {
-            return new Answer("restarted", headline, steps, null);
+            return new WhyAnswer("restarted", headline, steps, null);
         }
-        Answer change = chains.answer(
+        WhyAnswer change = chains.answer(
                 "",
                 "",
                 search -> search.lastChange(
                         reported, (old, now) -> !spec(old, run).equals(spec(now, run))));
         steps.addAll(change.steps());
-        return new Answer("restarted", headline, steps, change.end());
+        return new WhyAnswer("restarted", headline, steps, change.end());
     }
 
     private static List<JsonNode> spec(JsonNode pod, ContainerRun run) {

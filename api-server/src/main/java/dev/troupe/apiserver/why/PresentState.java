@@ -41,7 +41,7 @@ record PresentState(HistoryParts parts, UserInfo caller) {
     }
 
     /** Why a workload is not as it should be: pods that it cannot create, and pods to ask about next. */
-    Optional<Answer> trouble(StoredObject workload) {
+    Optional<WhyAnswer> trouble(StoredObject workload) {
         List<StoredObject> owners = new ArrayList<>(List.of(workload));
         for (String resource : List.of(Resources.REPLICA_SETS, Resources.JOBS)) {
             list(resource, workload, owned(Set.of(workload.header().uid()))).forEach(owners::add);
@@ -62,7 +62,7 @@ record PresentState(HistoryParts parts, UserInfo caller) {
                                 + pod.key().name() + " -n " + pod.key().namespace()));
         return lines.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Answer.of(
+                : Optional.of(WhyAnswer.of(
                         "unready",
                         Sentences.name(workload) + " lacks ready pods",
                         lines.stream().distinct().toList()));

@@ -66,7 +66,7 @@ final class Sentences {
         if (pod && isLost(before) != isLost(after)) {
             return actor + " reported " + name(after) + (isLost(after) ? " as lost" : " as back");
         }
-        return actor + ' ' + Differences.sentence(before.view(), after.view(), name(after));
+        return actor + ' ' + ChangeSentence.of(before.view(), after.view(), name(after));
     }
 
     /** Whether the row of a pod's deletion is an eviction, through the API or for a taint. */

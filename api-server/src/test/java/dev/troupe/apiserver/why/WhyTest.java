@@ -12,6 +12,7 @@ import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.journal.Reason;
+import dev.troupe.protocol.object.RequestOrigin;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.testkit.Builders;
@@ -20,6 +21,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -247,6 +250,32 @@ final class WhyTest {
                 pod("u", "'phase':'Failed','reason':'Evicted','message':'Low on memory. '"));
         assertThat(chain(why("pod/p"), "evicted"))
                 .containsExactly("node here evicted Pod p: Low on memory.", "complete");
+    }
+
+    @Test
+    void onlyNodesCanGiveACause() throws Exception {
+        server.cluster.create(json(
+                ("{'apiVersion':'v1','kind':'Pod','metadata':{'namespace':'%s','name':'p'},'spec':{'nodeName':'here'}}")
+                        .formatted(namespace)));
+        List<Optional<Cause>> causes = new CopyOnWriteArrayList<>();
+        server.cluster.refuse(write -> {
+            if (write.subresource().equals("status") && write.key().resource().equals("pods")) {
+                causes.add(Optional.ofNullable(RequestOrigin.causeOf(write.options())));
+            }
+            return null;
+        });
+        HttpRequest.Builder patch = server.request(
+                        "/api/v1/namespaces/" + namespace + "/pods/p/status?troupeStopped=c%3A+why")
+                .header("Authorization", "Bearer " + ServerFixture.MASTER_TOKEN)
+                .header("Content-Type", "application/merge-patch+json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString("{\"status\":{\"message\":\"m\"}}"));
+
+        stranger.send(patch.build(), BodyHandlers.discarding());
+        assertThat(causes).containsOnly(Optional.empty());
+        causes.clear();
+        patch.header("Impersonate-User", NODE.user()).header("Impersonate-Group", UserInfo.NODES);
+        stranger.send(patch.build(), BodyHandlers.discarding());
+        assertThat(causes).containsOnly(Optional.of(Reason.STOPPED.at(0).noting("c: why")));
     }
 
     @Test

@@ -88,6 +88,7 @@ class ArchitectureTest {
             // Logs and process ids.
             "ContainerdProcess",
             "EmbeddedPostgres",
+            "KeptLogs",
             "LogRotation",
             "RotatingFile",
             // Files that each start of a node or a pod writes again, and temporary ones.

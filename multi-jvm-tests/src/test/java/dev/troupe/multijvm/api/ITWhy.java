@@ -64,6 +64,8 @@ class ITWhy {
     /** Other tests read the history too, and only some may at a time. */
     private static void awaitWhy(Workspace workspace, String pod, String... parts) {
         await().atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(why(workspace, pod)).contains(parts));
     }
 

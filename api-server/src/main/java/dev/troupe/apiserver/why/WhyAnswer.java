@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps each is caused by the next, if both have a row
  * @param end why the steps end before the first cause; null if they do not
  */
-record Answer(String question, String headline, List<Step> steps, ChainEnd.@Nullable Kind end) {
+record WhyAnswer(String question, String headline, List<Step> steps, ChainEnd.@Nullable Kind end) {
 
     /** @param row the row that the text is about; null for a state */
     record Step(String text, @Nullable JournalEntry row) {
@@ -42,15 +42,15 @@ record Answer(String question, String headline, List<Step> steps, ChainEnd.@Null
     }
 
     /** An answer that describes a state. */
-    static Answer of(String question, String headline, List<String> lines) {
-        return new Answer(question, headline, List.of(), null).and(lines);
+    static WhyAnswer of(String question, String headline, List<String> lines) {
+        return new WhyAnswer(question, headline, List.of(), null).and(lines);
     }
 
     /** The same answer with further lines. */
-    Answer and(List<String> lines) {
+    WhyAnswer and(List<String> lines) {
         List<Step> all = new ArrayList<>(steps);
         lines.forEach(line -> all.add(new Step(line, null)));
-        return new Answer(question, headline, all, end);
+        return new WhyAnswer(question, headline, all, end);
     }
 
     ObjectNode json() {

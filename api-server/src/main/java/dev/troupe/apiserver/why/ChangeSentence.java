@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Says what somebody changed in an object. It names fields; values only where they are short and never confidential. */
-final class Differences {
+final class ChangeSentence {
     private static final int MOST_FIELDS = 3;
 
     private static final Set<String> WITH_VALUES = Set.of(
@@ -53,15 +53,20 @@ final class Differences {
         }
     }
 
-    private Differences() {}
+    private ChangeSentence() {}
 
     /** Whether a field differs that somebody declares. */
     static boolean exist(JsonNode before, JsonNode after) {
         return !fields(before, after).isEmpty();
     }
 
+    /** As {@link #exist}, without labels, annotations and other metadata. */
+    static boolean existBeyondMetadata(JsonNode before, JsonNode after) {
+        return fields(before, after).stream().anyMatch(field -> !field.path().startsWith("metadata."));
+    }
+
     /** The rest of a sentence after its subject: {@code scaled Deployment web from 2 to 3}. */
-    static String sentence(JsonNode before, JsonNode after, String object) {
+    static String of(JsonNode before, JsonNode after, String object) {
         List<Field> fields = fields(before, after);
         if (fields.isEmpty()) {
             return "changed " + object;
@@ -76,7 +81,8 @@ final class Differences {
         if (fields.size() == 1 && first.path().endsWith("kubectl.kubernetes.io/restartedAt")) {
             return "restarted " + object;
         }
-        String named = fields.stream().limit(MOST_FIELDS).map(Differences::text).collect(Collectors.joining(", "));
+        String named =
+                fields.stream().limit(MOST_FIELDS).map(ChangeSentence::text).collect(Collectors.joining(", "));
         int more = fields.size() - MOST_FIELDS;
         return "changed " + object + ": " + named + (more > 0 ? " and " + more + " more" : "");
     }
