@@ -50,10 +50,10 @@ final class CollectionAt {
 
     private final Snapshot snapshot;
     private final long revision;
-    private final KnownLifetimes lifetimes;
+    private final KnownNames known;
 
-    CollectionAt(Snapshot snapshot, long revision, KnownLifetimes lifetimes) {
-        this.lifetimes = lifetimes;
+    CollectionAt(Snapshot snapshot, long revision, KnownNames known) {
+        this.known = known;
         this.snapshot = snapshot;
         this.revision = revision;
     }
@@ -71,7 +71,7 @@ final class CollectionAt {
         }
         Set<String> names = namespace != null && name != null
                 ? Set.of(prefix + name)
-                : new NamesAt(snapshot, revision, prefix, lifetimes, NamesAt.RECENT_ROWS).find();
+                : new NamesAt(snapshot, revision, prefix, known, NamesAt.RECENT_ROWS).find();
         read(
                 names.stream()
                         .map(ResourceKey::parse)

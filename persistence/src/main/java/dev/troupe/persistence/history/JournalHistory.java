@@ -70,8 +70,8 @@ public final class JournalHistory implements ClusterHistory {
     private final HistorySettings settings;
     private final Compactor compactor;
     private final Readers readers = new Readers(READERS, WAITING_READERS, LONGEST_WAIT);
-    private final KnownLifetimes lifetimes = new KnownLifetimes();
     private final KeptSecrets kept;
+    private final KnownNames names = new KnownNames();
     private volatile Replicas replicas = Replicas.NONE;
 
     /**
@@ -153,7 +153,7 @@ public final class JournalHistory implements ClusterHistory {
             long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each) {
         reading(snapshot -> {
             requireState(snapshot, revision);
-            new CollectionAt(snapshot, revision, lifetimes).read(place, wanted, each);
+            new CollectionAt(snapshot, revision, names).read(place, wanted, each);
             return snapshot.extent();
         });
     }

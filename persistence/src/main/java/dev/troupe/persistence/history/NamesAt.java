@@ -15,8 +15,8 @@ import java.util.Set;
  * used, and most names of pods and events are those of deleted objects. There are three ways around them:
  *
  * <ol>
- *   <li>For a recent revision: the names of today, and those that were written since.
- *   <li>Otherwise a walk along the primary key, over the names of the collection.
+ *   <li>A walk along the primary key, over the names of the collection.
+ *   <li>If that is long and the revision is recent: the names of today, and those that were written since.
  *   <li>After a long walk: its {@link Lifetimes}, which answer for every revision before it.
  * </ol>
  */
@@ -26,6 +26,9 @@ final class NamesAt {
 
     /** To read so many rows takes a few tenths of a second. */
     static final long RECENT_ROWS = 200_000;
+
+    /** A name costs as much as a dozen rows. So a walk that gives up has cost about half as much as the rows do. */
+    private static final long ROWS_A_NAME = 20;
 
     private static final long ROWS_A_QUERY = 20_000;
     private static final int NAMES_A_QUERY = 2_000;
@@ -58,18 +61,22 @@ final class NamesAt {
     private final Snapshot snapshot;
     private final long revision;
     private final String prefix;
-    private final KnownLifetimes known;
+    private final KnownNames known;
     private final long recentRows;
     private final Lifetimes.Builder lifetimes = new Lifetimes.Builder();
     private final Set<String> found = new HashSet<>();
     private String last = "";
+
+    /** The number of names that the walk has passed, and of those that belong to the collection. */
+    private long passed;
+
     private long walked;
 
     /**
      * @param prefix how the names of the collection begin: {@code pods/default/}
      * @param recentRows a revision is recent if at most so many rows follow it
      */
-    NamesAt(Snapshot snapshot, long revision, String prefix, KnownLifetimes known, long recentRows) {
+    NamesAt(Snapshot snapshot, long revision, String prefix, KnownNames known, long recentRows) {
         this.snapshot = snapshot;
         this.revision = revision;
         this.prefix = prefix;
@@ -83,6 +90,10 @@ final class NamesAt {
      * @throws ApiException 504 if the collection has had too many names
      */
     Set<String> find() throws SQLException {
+        Set<String> answered = known.find(prefix, revision);
+        if (answered != null) {
+            return answered;
+        }
         Lifetimes remembered = known.find(prefix);
         if (remembered != null && revision <= remembered.head()) {
             addNames(remembered.at(revision));
@@ -93,14 +104,14 @@ final class NamesAt {
         // In the order of a language, the names of a collection do not follow each other.
         String range = StateAt.hasNamesInGroups(snapshot) ? prefix : "";
         last = range;
-        if (walk(range, live, FEW_NAMES) < FEW_NAMES) {
-            return found;
-        }
-        if (snapshot.extent().head() - revision <= recentRows) {
+        long rowsSince = snapshot.extent().head() - revision;
+        long mostNames = rowsSince <= recentRows ? Math.max(FEW_NAMES, rowsSince / ROWS_A_NAME) : Long.MAX_VALUE;
+        if (!walkToTheEnd(range, live, mostNames)) {
             found.addAll(live);
             addWritten();
-        } else {
-            walkToTheEnd(range, live);
+            known.keep(prefix, revision, found);
+        } else if (passed > FEW_NAMES && walked > 0 && walked <= known.mostNames()) {
+            known.keep(prefix, lifetimes.build(snapshot.extent().head()));
         }
         return found;
     }
@@ -118,7 +129,8 @@ final class NamesAt {
         }
     }
 
-    private void walkToTheEnd(String range, Set<String> live) throws SQLException {
+    /** Returns false if it has given up after so many names. */
+    private boolean walkToTheEnd(String range, Set<String> live, long mostNames) throws SQLException {
         long begin = System.nanoTime();
         Parts.read(limit -> {
             if (System.nanoTime() - begin > LONGEST_WALK.toNanos()) {
@@ -127,24 +139,21 @@ final class NamesAt {
                                 + LONGEST_WALK.toSeconds() + " s; ask for one namespace, one name or a later moment",
                         0);
             }
-            return walk(range, live, limit);
+            long before = passed;
+            walk(range, live, (int) Math.min(limit, mostNames - passed));
+            return passed < mostNames ? (int) (passed - before) : 0;
         });
-        if (walked > 0 && walked <= known.mostNames()) {
-            known.keep(prefix, lifetimes.build(snapshot.extent().head()));
-        }
+        return passed < mostNames;
     }
 
-    /** Reads the next names of the range, and returns their number. */
-    private int walk(String range, Set<String> live, int limit) throws SQLException {
-        int[] inRange = {0};
+    private void walk(String range, Set<String> live, int limit) throws SQLException {
         snapshot.read(WALK, List.of(last, range, limit, prefix), row -> {
             last = row.getString(1);
-            inRange[0] += last.startsWith(range) ? 1 : 0;
+            passed += last.startsWith(range) ? 1 : 0;
             if (last.startsWith(prefix)) {
                 add(last, row.getLong(2), row.getLong(3), live.contains(last));
             }
         });
-        return inRange[0];
     }
 
     private void add(String name, long firstRow, long lastRow, boolean exists) {

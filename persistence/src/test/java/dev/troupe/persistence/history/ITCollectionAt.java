@@ -41,7 +41,7 @@ class ITCollectionAt {
         try (TestNode node = new TestNode(TestSystem.local(database))) {
             ClusterHistory history = node.persistence().history();
             Random random = new Random(SEED);
-            KnownLifetimes known = new KnownLifetimes();
+            KnownNames known = new KnownNames();
             Set<ResourceKey> existing = new HashSet<>();
             createAndDeleteMany(node);
             for (int round = 0; round < 2; round++) {
@@ -81,7 +81,7 @@ class ITCollectionAt {
         }
     }
 
-    private static void compare(TestNode node, long revision, KnownLifetimes known) throws SQLException {
+    private static void compare(TestNode node, long revision, KnownNames known) throws SQLException {
         ClusterHistory history = node.persistence().history();
         List<StoredObject> all = new ArrayList<>();
         history.state(revision, all::add);

@@ -61,7 +61,7 @@ final class PastBenchmark implements Callable<Integer> {
                 GeneratedHistory.append(cluster, more, map);
                 // Away from both ends of the generated rows, where fewer pods exist.
                 middle = before + more / 2;
-                measure(cluster, middle, Math.max(middle, before + more - RECENT_ROWS), pod, map);
+                measure(cluster, middle, before + more - Math.min(RECENT_ROWS, more / 4), pod, map);
             }
             measureWrites(cluster.client(), middle);
         }
@@ -99,7 +99,13 @@ final class PastBenchmark implements Callable<Integer> {
             // The recent moment comes first, because the other one leaves the lifetimes of all names in memory.
             for (long revision : List.of(recent, middle)) {
                 long[] pods = {0};
-                String times = times("kubectl", _ -> pods[0] = kubectl(cluster, revision, namespace));
+                String list = "/troupe/at/" + revision + "/api/v1/namespaces/" + namespace + "/pods";
+                String times = times("kubectl", _ -> pods[0] = kubectl(cluster, revision, namespace))
+                        + ' '
+                        + Load.run(REPETITIONS, 1, _ -> client.read(list))
+                                .demand()
+                                .latencies()
+                                .line("list");
                 System.out.println(line + "namespace=" + namespace + " moment="
                         + (revision == middle ? "middle" : "recent") + " pods=" + pods[0] + ' ' + times);
             }

@@ -49,8 +49,8 @@ public interface ClusterHistory {
     void state(long revision, Set<String> resources, Consumer<StoredObject> each);
 
     /**
-     * Returns the objects of one resource as of a revision, in the order of their keys. For a namespace or a name, it reads
-     * nothing of the others.
+     * Returns the objects of one resource as of a revision, in the order of their keys. It loads no others,
+     * and only as many as are wanted.
      *
      * @param place only its resource, namespace and name count. The namespace of a cluster-scoped kind is empty
      * @param wanted decides before an object is read
