@@ -28,7 +28,9 @@ final class CollectionAt {
      */
     private static final String SEARCH = """
         WITH RECURSIVE search(place, name, low, high) AS (
-          SELECT place, name, CASE WHEN ordering <= ? THEN sequence_number ELSE 0 END, sequence_number + 1
+          SELECT place, name, CASE WHEN ordering <= ? THEN sequence_number ELSE (
+                   SELECT oldest.sequence_number - 1 FROM event_journal oldest WHERE persistence_id = name
+                    ORDER BY oldest.sequence_number LIMIT 1) END, sequence_number + 1
             FROM unnest(?::text[]) WITH ORDINALITY AS asked(name, place), LATERAL (
               SELECT sequence_number, ordering FROM event_journal WHERE persistence_id = name
                ORDER BY sequence_number DESC LIMIT 1) newest

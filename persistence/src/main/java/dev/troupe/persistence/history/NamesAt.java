@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the names of a collection that may have had an object at a revision. The journal keeps every name that was ever
- * used, and most names of pods and events are those of deleted objects. There are three ways around them:
+ * Finds the names of a collection that may have had an object at a revision. The journal keeps the names of its whole
+ * history, and most names of pods and events are those of deleted objects. There are three ways around them:
  *
  * <ol>
  *   <li>A walk along the primary key, over the names of the collection.
@@ -36,11 +36,12 @@ final class NamesAt {
 
     private static final String LIVE = "SELECT persistence_id FROM live_object WHERE starts_with(persistence_id, ?)";
 
-    /** A name that begins with its first row after the revision had no object before. */
+    /** A name whose first row in the range is a creation had no object before it. */
     private static final String WRITTEN = """
         SELECT persistence_id FROM (
-          SELECT persistence_id, sequence_number FROM event_journal WHERE ordering > ? AND ordering <= ? OFFSET 0) written
-         WHERE starts_with(persistence_id, ?) GROUP BY persistence_id HAVING min(sequence_number) > 1""";
+          SELECT persistence_id, ordering, event_payload FROM event_journal WHERE ordering > ? AND ordering <= ? OFFSET 0) written
+         WHERE starts_with(persistence_id, ?) GROUP BY persistence_id
+        HAVING min(ordering) IS DISTINCT FROM min(ordering) FILTER (WHERE substring(event_payload FROM 1 FOR 1) = 'C'::bytea)""";
 
     /** The next names, with the revisions of their first and last rows. */
     private static final String WALK = """

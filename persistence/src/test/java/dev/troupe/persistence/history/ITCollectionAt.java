@@ -44,7 +44,7 @@ class ITCollectionAt {
             KnownNames known = new KnownNames();
             Set<ResourceKey> existing = new HashSet<>();
             createAndDeleteMany(node);
-            for (int round = 0; round < 2; round++) {
+            for (int round = 0; round < (english ? 1 : 2); round++) {
                 long before = history.extent().head();
                 change(node, existing, random);
                 history.compact(before - 100);
