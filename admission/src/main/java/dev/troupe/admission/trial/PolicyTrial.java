@@ -107,8 +107,8 @@ public final class PolicyTrial {
      *
      * @throws TrialStopped at a limit, and for parameters that the caller may not read
      */
-    public List<Finding> check(PastWrite write) {
-        List<Finding> findings = new ArrayList<>();
+    public List<TrialFinding> check(PastWrite write) {
+        List<TrialFinding> findings = new ArrayList<>();
         levels.check(write).ifPresent(findings::add);
         for (TriedPolicy policy : concerned(write.kind(), write.subresource(), write.operation())) {
             context.checkTime().run();
@@ -117,7 +117,7 @@ public final class PolicyTrial {
         return findings;
     }
 
-    private Finding check(PastWrite write, TriedPolicy policy) {
+    private TrialFinding check(PastWrite write, TriedPolicy policy) {
         if (write.isOfSecret() && policy.readsSecrets() && (!showsSecrets || write.isErased())) {
             return policy.untried(
                     showsSecrets

@@ -3,7 +3,7 @@ package dev.troupe.admission.trial;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.admission.PodSecurityAdmission;
 import dev.troupe.admission.dynamic.AdmissionOperation;
-import dev.troupe.admission.trial.Finding.Verdict;
+import dev.troupe.admission.trial.TrialFinding.Verdict;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
@@ -61,7 +61,7 @@ final class TriedLevels {
     }
 
     /** Empty if no level concerns the write. */
-    Optional<Finding> check(PastWrite write) {
+    Optional<TrialFinding> check(PastWrite write) {
         PodSecurityPolicy policy = ofNamespaces.getOrDefault(write.entry().key().namespace(), ofOthers);
         String resource = write.kind().resource();
         if (policy == null
@@ -77,16 +77,16 @@ final class TriedLevels {
                 .map(pod -> verdict(policy, pod, resource.equals(Resources.PODS)));
     }
 
-    private static Finding verdict(PodSecurityPolicy policy, JsonNode pod, boolean isPod) {
+    private static TrialFinding verdict(PodSecurityPolicy policy, JsonNode pod, boolean isPod) {
         return finding(isPod ? Verdict.REFUSED : Verdict.WARNED, policy.enforce(), pod)
                 .or(() -> finding(Verdict.WARNED, policy.warn(), pod))
                 .or(() -> finding(Verdict.AUDITED, policy.audit(), pod))
-                .orElseGet(() -> new Finding(Verdict.ALLOWED, NAME, "", ""));
+                .orElseGet(() -> new TrialFinding(Verdict.ALLOWED, NAME, "", ""));
     }
 
-    private static Optional<Finding> finding(Verdict verdict, PodSecurityStandard standard, JsonNode pod) {
+    private static Optional<TrialFinding> finding(Verdict verdict, PodSecurityStandard standard, JsonNode pod) {
         String verb = verdict == Verdict.REFUSED ? "violates " : "would violate ";
         return PodSecurityAdmission.violation(standard, pod)
-                .map(found -> new Finding(verdict, NAME, "", verb + NAME + ' ' + found));
+                .map(found -> new TrialFinding(verdict, NAME, "", verb + NAME + ' ' + found));
     }
 }

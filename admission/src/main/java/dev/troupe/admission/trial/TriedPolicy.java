@@ -5,7 +5,7 @@ import dev.troupe.admission.dynamic.AdmissionAttributes;
 import dev.troupe.admission.dynamic.AdmissionWarnings;
 import dev.troupe.admission.dynamic.Hook;
 import dev.troupe.admission.dynamic.HookSource;
-import dev.troupe.admission.trial.Finding.Verdict;
+import dev.troupe.admission.trial.TrialFinding.Verdict;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.object.StoredObject;
@@ -89,21 +89,21 @@ final class TriedPolicy {
         return asksAuthorizer;
     }
 
-    Finding untried(String why) {
-        return new Finding(Verdict.UNTRIED, name, "", why);
+    TrialFinding untried(String why) {
+        return new TrialFinding(Verdict.UNTRIED, name, "", why);
     }
 
     /** @param hasSecret whether the request has the content of a Secret */
-    Finding check(PastWrite write, AdmissionAttributes request, boolean hasSecret) {
-        Finding found = ask(write, request);
+    TrialFinding check(PastWrite write, AdmissionAttributes request, boolean hasSecret) {
+        TrialFinding found = ask(write, request);
         boolean mayTell = found.verdict() == Verdict.ALLOWED
                 || !(hasSecret || hasSecretParameters)
                 || fixedMessages.contains(found.message());
-        return mayTell ? found : new Finding(found.verdict(), name, found.binding(), HIDDEN);
+        return mayTell ? found : new TrialFinding(found.verdict(), name, found.binding(), HIDDEN);
     }
 
-    private Finding ask(PastWrite write, AdmissionAttributes request) {
-        List<Finding> audited = new ArrayList<>();
+    private TrialFinding ask(PastWrite write, AdmissionAttributes request) {
+        List<TrialFinding> audited = new ArrayList<>();
         WriteRequest identity = new WriteRequest.Delete(
                 write.entry().key(),
                 null,
@@ -115,7 +115,7 @@ final class TriedPolicy {
                 (_, key, value) -> {
                     if (key.equals(AUDITED)) {
                         JsonNode failure = Json.read(value).path(0);
-                        audited.add(new Finding(
+                        audited.add(new TrialFinding(
                                 Verdict.AUDITED, name, Json.text(failure, "binding"), Json.text(failure, "message")));
                     }
                 },
@@ -133,13 +133,13 @@ final class TriedPolicy {
                 .flatMap(warning -> finding(Verdict.WARNED, warning).stream())
                 .findFirst()
                 .or(() -> audited.stream().findFirst())
-                .orElseGet(() -> new Finding(Verdict.ALLOWED, name, "", ""));
+                .orElseGet(() -> new TrialFinding(Verdict.ALLOWED, name, "", ""));
     }
 
-    private Optional<Finding> finding(Verdict verdict, String answer) {
+    private Optional<TrialFinding> finding(Verdict verdict, String answer) {
         Matcher parts = ANSWER.matcher(answer);
         return parts.find()
-                ? Optional.of(new Finding(verdict, name, parts.group(1), parts.group(2)))
+                ? Optional.of(new TrialFinding(verdict, name, parts.group(1), parts.group(2)))
                 : Optional.empty();
     }
 }

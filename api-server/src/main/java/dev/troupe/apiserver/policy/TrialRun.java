@@ -3,10 +3,10 @@ package dev.troupe.apiserver.policy;
 import static dev.troupe.apiserver.history.JsonLines.line;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.admission.trial.Finding;
-import dev.troupe.admission.trial.Finding.Verdict;
 import dev.troupe.admission.trial.PastWrite;
 import dev.troupe.admission.trial.PolicyTrial;
+import dev.troupe.admission.trial.TrialFinding;
+import dev.troupe.admission.trial.TrialFinding.Verdict;
 import dev.troupe.admission.trial.TrialStopped;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -158,13 +158,13 @@ final class TrialRun {
         return old != null && old.header().uid().equals(entry.object().header().uid()) ? old : null;
     }
 
-    private void report(PastWrite write, List<Finding> found) {
+    private void report(PastWrite write, List<TrialFinding> found) {
         // A write is allowed only if every policy was tried on it.
         found.stream()
-                .map(Finding::verdict)
+                .map(TrialFinding::verdict)
                 .max(Comparator.naturalOrder())
                 .ifPresent(strongest -> writes.merge(strongest, 1L, Long::sum));
-        for (Finding finding : found) {
+        for (TrialFinding finding : found) {
             if (finding.verdict() == Verdict.UNTRIED) {
                 if (untriedBecause.size() < MOST_REASONS) {
                     untriedBecause.add(finding.policy() + ": " + finding.message());
@@ -176,7 +176,7 @@ final class TrialRun {
         }
     }
 
-    private static ObjectNode json(PastWrite write, Finding finding) {
+    private static ObjectNode json(PastWrite write, TrialFinding finding) {
         JournalEntry entry = write.entry();
         return Json.object()
                 .put("verdict", finding.verdict().text())

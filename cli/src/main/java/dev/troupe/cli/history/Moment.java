@@ -62,7 +62,7 @@ public record Moment(String typed, String value, String meaning) {
             return (text.length() > MAX_CHARS ? Optional.<Moment>empty() : read(text, now, zone))
                     .orElseThrow(() -> new IllegalArgumentException('"' + typed + "\" is not " + FORMS));
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException('"' + typed + "\" is not a moment: " + e.getMessage(), e);
+            throw new IllegalArgumentException('"' + typed + "\" is not a moment: " + Failures.text(e), e);
         }
     }
 
@@ -74,7 +74,7 @@ public record Moment(String typed, String value, String meaning) {
                 && PointInTime.parse(text, now) instanceof PointInTime.Time(Instant instant)) {
             return Optional.of(new Moment(text, text, describe(instant, ZoneOffset.UTC, zone) + ahead(instant, now)));
         }
-        return Age.parse(text)
+        return TypedAge.parse(text)
                 .map(age -> ofAge(text, age, now, zone))
                 .or(() -> WallTime.parse(text, now, zone)
                         .map(time -> new Moment(
@@ -94,7 +94,7 @@ public record Moment(String typed, String value, String meaning) {
             return new Moment(text, value, "now");
         }
         Instant about = now.minus(age).truncatedTo(ChronoUnit.SECONDS);
-        return new Moment(text, value, Age.words(age) + " ago, about " + time(about, zone));
+        return new Moment(text, value, TypedAge.words(age) + " ago, about " + time(about, zone));
     }
 
     /** The time in one zone, and in another if the clocks differ there. */
@@ -134,6 +134,8 @@ public record Moment(String typed, String value, String meaning) {
 
     /** As {@link #understood()}, with the revision that the server found. */
     public String understood(long revision) {
-        return PointInTime.NUMBER.matcher(value).matches() ? understood() : understood() + ": revision " + revision;
+        return PointInTime.NUMBER.matcher(value).matches()
+                ? understood()
+                : understood() + (revision == 0 ? ": before the history begins" : ": revision " + revision);
     }
 }

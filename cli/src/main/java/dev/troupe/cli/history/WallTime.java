@@ -117,12 +117,11 @@ record WallTime(Instant instant, ZoneId zone, String remark) {
             }
             hour = hour % 12 + (text.endsWith("pm") ? 12 : 0);
         }
-        try {
-            return LocalTime.parse("00:" + (parts.length == 1 ? "00" : parts[1]))
-                    .withHour(hour);
-        } catch (DateTimeException e) {
-            throw new DateTimeException("no clock shows " + typed, e);
+        String rest = parts.length == 1 ? "00" : parts[1];
+        if (hour > 23 || !rest.matches("[0-5]\\d(:[0-5].*)?")) {
+            throw new DateTimeException("no clock shows " + typed);
         }
+        return LocalTime.parse("00:" + rest).withHour(hour);
     }
 
     private static ZoneId zone(String typed, ZoneId local) {

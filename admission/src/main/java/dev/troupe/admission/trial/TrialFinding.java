@@ -8,7 +8,7 @@ import java.util.Locale;
  * @param policy its name, or {@code PodSecurity}
  * @param binding empty for Pod Security
  */
-public record Finding(Verdict verdict, String policy, String binding, String message) {
+public record TrialFinding(Verdict verdict, String policy, String binding, String message) {
     /** From the weakest to the strongest. */
     public enum Verdict {
         ALLOWED,

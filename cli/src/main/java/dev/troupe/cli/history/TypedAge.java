@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** How long ago something was: {@code 10m}, {@code 1h30m}, {@code 1.5h}, {@code 10 minutes ago}, {@code an hour ago}. */
-final class Age {
+final class TypedAge {
     private static final Pattern PART =
             Pattern.compile("\\G(\\d{1,9}(?:\\.\\d{1,3})?|an? ) ?([a-z]+)(?:,? (?:and )?)?");
 
@@ -32,7 +32,7 @@ final class Age {
         }
     }
 
-    private Age() {}
+    private TypedAge() {}
 
     /** Empty if the text is no age. */
     static Optional<Duration> parse(String text) {
