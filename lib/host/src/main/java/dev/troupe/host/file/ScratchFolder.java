@@ -1,6 +1,7 @@
 package dev.troupe.host.file;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.process.Programs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -65,7 +66,7 @@ public final class ScratchFolder implements AutoCloseable {
     /** In a session of its own, so that it survives a signal to the command's process group. */
     private static Optional<Process> startGuard(Path folder) {
         try {
-            return Optional.of(new ProcessBuilder("setsid", "sh", "-c", GUARD, "troupe-scratch", folder.toString())
+            return Optional.of(Programs.local("setsid", "sh", "-c", GUARD, "troupe-scratch", folder.toString())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start());
