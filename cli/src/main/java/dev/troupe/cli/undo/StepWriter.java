@@ -9,10 +9,10 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.OwnerReferenceView;
+import dev.troupe.cli.undo.plan.DeclaredDifferences;
 import dev.troupe.cli.undo.plan.DeclaredState;
 import dev.troupe.cli.undo.plan.Derivation;
-import dev.troupe.cli.undo.plan.Differences;
-import dev.troupe.cli.undo.plan.FieldOwners;
+import dev.troupe.cli.undo.plan.FormerManagers;
 import dev.troupe.cli.undo.plan.Recreation;
 import dev.troupe.cli.undo.plan.Step;
 import dev.troupe.pki.client.RestResponse;
@@ -86,7 +86,7 @@ final class StepWriter {
         RestResponse live = api.get(step.apiVersion(), step.key());
         boolean same = live.ok()
                 && !ObjectMetaView.of(live.body()).isTerminating()
-                && Differences.alike(DeclaredState.of(step.key(), live.body()), step.wanted());
+                && DeclaredDifferences.alike(DeclaredState.of(step.key(), live.body()), step.wanted());
         // A claim that looks the same has another volume.
         return same && !step.key().resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS)
                 ? finish(step, live.body(), remark)
@@ -106,11 +106,11 @@ final class StepWriter {
                             && !metadata.uid().equals(step.base().metadata().uid()))) {
                 return Result.conflict("deleted");
             }
-            ObjectNode patch = Differences.patch(planned, wanted);
+            ObjectNode patch = DeclaredDifferences.patch(planned, wanted);
             if (patch.isEmpty()) {
                 return finish(step, live, "");
             }
-            if (Differences.overwrites(patch, planned, DeclaredState.of(step.key(), live))) {
+            if (DeclaredDifferences.overwrites(patch, planned, DeclaredState.of(step.key(), live))) {
                 return Result.conflict("changed");
             }
             keepSystemFinalizers(patch, metadata);
@@ -135,7 +135,7 @@ final class StepWriter {
             if (!metadata.uid().equals(step.base().metadata().uid())) {
                 return Result.conflict("created again");
             }
-            if (!Differences.alike(
+            if (!DeclaredDifferences.alike(
                     DeclaredState.of(step.key(), read.body()), step.base().declared())) {
                 return Result.conflict("changed");
             }
@@ -164,9 +164,9 @@ final class StepWriter {
     /** A second write, because the server gives each field that a write changes to the manager of that write. */
     private Result finish(Step step, JsonNode written, String remark) throws IOException {
         JsonNode live = written;
-        for (int attempt = 1; !dryRun && FieldOwners.hasBorrowed(live); attempt++) {
+        for (int attempt = 1; !dryRun && FormerManagers.hasBorrowed(live); attempt++) {
             ObjectNode patch = Json.object();
-            patch.putObject("metadata").set("managedFields", FieldOwners.returned(live, step.formers()));
+            patch.putObject("metadata").set("managedFields", FormerManagers.returned(live, step.formers()));
             RestResponse answer = api.patch(step.key(), live, patch, false);
             if (answer.ok()) {
                 break;
@@ -176,7 +176,7 @@ final class StepWriter {
                 live = read.ok() ? read.body() : live;
             } else {
                 return Result.done((remark.isEmpty() ? "" : remark + "; ") + "its fields stay with the manager "
-                        + FieldOwners.MANAGER + ": " + answer.message());
+                        + FormerManagers.MANAGER + ": " + answer.message());
             }
         }
         return Result.done(remark);

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.cli.history.Moment;
-import dev.troupe.cli.undo.plan.Selection;
 import dev.troupe.cli.undo.plan.Timeline;
 import dev.troupe.cli.undo.plan.UndoPlan;
+import dev.troupe.cli.undo.plan.UndoSelection;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace the only one that it concerns; empty if there is no such limit
  * @param head the newest revision when it was read
  */
-record Survey(Map<ResourceKey, Timeline> timelines, Selection selection, String namespace, long head) {
+record Survey(Map<ResourceKey, Timeline> timelines, UndoSelection selection, String namespace, long head) {
 
     /** One answer of {@code /troupe/versions}. */
     private record Versions(JsonNode first, Map<ResourceKey, Timeline> timelines) {
@@ -59,14 +59,15 @@ record Survey(Map<ResourceKey, Timeline> timelines, Selection selection, String 
             throw new IOException(
                     "the namespace " + request.namespace() + " exists; say how far to go back, with --to MOMENT");
         }
-        Selection selection = request.hasPeriod()
+        UndoSelection selection = request.hasPeriod()
                 ? period(own, request, isNamespace ? null : timeline.key())
                 : lastChange(timeline, own.number("compacted"));
         return around(api, timeline, selection, own.number("head"));
     }
 
     /** Adds the objects that the creation or deletion of this one concerns. */
-    private static Survey around(UndoApi api, Timeline timeline, Selection selection, long head) throws IOException {
+    private static Survey around(UndoApi api, Timeline timeline, UndoSelection selection, long head)
+            throws IOException {
         ResourceKey key = timeline.key();
         String namespace = key.resource().equals(Resources.NAMESPACES) ? key.name() : key.namespace();
         Map<ResourceKey, Timeline> timelines = new TreeMap<>();
@@ -79,22 +80,22 @@ record Survey(Map<ResourceKey, Timeline> timelines, Selection selection, String 
         return new Survey(timelines, selection, namespace, head);
     }
 
-    private static Selection period(Versions versions, UndoRequest request, @Nullable ResourceKey object) {
+    private static UndoSelection period(Versions versions, UndoRequest request, @Nullable ResourceKey object) {
         long after = versions.number("after");
         long upTo = versions.number("upTo");
         if (upTo < after) {
             throw new IllegalArgumentException("--until is before --since");
         }
-        return new Selection(after, upTo, request.user(), object);
+        return new UndoSelection(after, upTo, request.user(), object);
     }
 
-    private static Selection lastChange(Timeline timeline, long compacted) throws IOException {
+    private static UndoSelection lastChange(Timeline timeline, long compacted) throws IOException {
         long revision = timeline.unfinishedDeletion().or(timeline::lastChange).orElse(0L);
         if (revision <= compacted) {
             throw new IOException("no person has changed " + timeline.key()
                     + (compacted > 0 ? " since revision " + compacted + ", where the history begins" : ""));
         }
-        return new Selection(revision - 1, revision, "", timeline.key());
+        return new UndoSelection(revision - 1, revision, "", timeline.key());
     }
 
     private static void put(Map<String, String> query, String name, @Nullable Moment moment) {

@@ -6,7 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.undo.plan.FieldOwners;
+import dev.troupe.cli.undo.plan.FormerManagers;
 import dev.troupe.cli.undo.plan.Step;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
@@ -67,7 +67,7 @@ final class UndoApi implements AutoCloseable {
     }
 
     private static String options(boolean dryRun) {
-        return "?fieldManager=" + FieldOwners.MANAGER + (dryRun ? "&dryRun=All" : "");
+        return "?fieldManager=" + FormerManagers.MANAGER + (dryRun ? "&dryRun=All" : "");
     }
 
     RestResponse get(String apiVersion, ResourceKey key) throws IOException {

@@ -6,11 +6,11 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.cli.history.DifferenceText;
 import dev.troupe.cli.undo.plan.Action;
-import dev.troupe.cli.undo.plan.Differences;
+import dev.troupe.cli.undo.plan.DeclaredDifferences;
 import dev.troupe.cli.undo.plan.Note;
-import dev.troupe.cli.undo.plan.Selection;
 import dev.troupe.cli.undo.plan.Step;
 import dev.troupe.cli.undo.plan.UndoPlan;
+import dev.troupe.cli.undo.plan.UndoSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param results of the steps that have run
  */
-record UndoReport(Selection selection, UndoPlan plan, Map<ResourceKey, Result> results) {
+record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, Result> results) {
     /** The exit code if all steps were done, but conflicts or losses remain. */
     static final int INCOMPLETE = 3;
 
@@ -49,7 +49,7 @@ record UndoReport(Selection selection, UndoPlan plan, Map<ResourceKey, Result> r
                 case DELETE -> "- ";
             };
             lines.add(sign + name(step.key()) + "  (undoes " + String.join(", ", step.users()) + ')');
-            ArrayNode fields = Differences.fields(step);
+            ArrayNode fields = DeclaredDifferences.fields(step);
             ObjectNode change = Json.object().put("change", "changed").set("fields", fields);
             if (!fields.isEmpty()) {
                 new DifferenceText().add(change).lines().skip(1).forEach(lines::add);
@@ -103,7 +103,7 @@ record UndoReport(Selection selection, UndoPlan plan, Map<ResourceKey, Result> r
         for (Step step : plan.steps()) {
             ObjectNode line = add(steps, step.key()).put("action", lower(step.action()));
             step.users().forEach(line.putArray("users")::add);
-            line.set("fields", Differences.fields(step));
+            line.set("fields", DeclaredDifferences.fields(step));
             step.warnings().forEach(line.putArray("warnings")::add);
             Result result = results.get(step.key());
             if (result == null) {

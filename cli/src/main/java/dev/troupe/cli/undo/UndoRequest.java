@@ -2,7 +2,7 @@ package dev.troupe.cli.undo;
 
 import dev.troupe.cli.history.Moment;
 import dev.troupe.cli.undo.plan.Exclusion;
-import dev.troupe.cli.undo.plan.Selection;
+import dev.troupe.cli.undo.plan.UndoSelection;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public record UndoRequest(
     }
 
     /** The same request with revisions for its moments: an age means another moment each time. */
-    UndoRequest within(Selection period) {
+    UndoRequest within(UndoSelection period) {
         return new UndoRequest(
                 object,
                 namespace,

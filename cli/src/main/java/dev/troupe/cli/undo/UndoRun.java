@@ -6,9 +6,9 @@ import dev.troupe.api.Resources;
 import dev.troupe.cli.undo.plan.Action;
 import dev.troupe.cli.undo.plan.DeclaredState;
 import dev.troupe.cli.undo.plan.Derivation;
-import dev.troupe.cli.undo.plan.Selection;
 import dev.troupe.cli.undo.plan.Step;
 import dev.troupe.cli.undo.plan.UndoPlan;
+import dev.troupe.cli.undo.plan.UndoSelection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ final class UndoRun {
     private final UndoApi api;
     private final StepWriter writer;
     private final UndoPlan plan;
-    private final Selection selection;
+    private final UndoSelection selection;
     private final Duration timeout;
     private final Map<ResourceKey, Result> results;
 
@@ -33,7 +33,7 @@ final class UndoRun {
             FormerVolumes volumes,
             Duration timeout,
             UndoPlan plan,
-            Selection selection,
+            UndoSelection selection,
             Map<ResourceKey, Result> results) {
         this.api = api;
         this.writer = new StepWriter(api, volumes, timeout, false);

@@ -7,12 +7,12 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.undo.plan.Action;
 import dev.troupe.cli.undo.plan.DeclaredState;
-import dev.troupe.cli.undo.plan.Selection;
+import dev.troupe.cli.undo.plan.ObjectVersion;
 import dev.troupe.cli.undo.plan.Step;
 import dev.troupe.cli.undo.plan.Timeline;
 import dev.troupe.cli.undo.plan.UndoPlan;
 import dev.troupe.cli.undo.plan.UndoPlanner;
-import dev.troupe.cli.undo.plan.Version;
+import dev.troupe.cli.undo.plan.UndoSelection;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class UndoSession implements AutoCloseable {
         }
     }
 
-    private void sayMoments(Selection selection, Consumer<String> progress) {
+    private void sayMoments(UndoSelection selection, Consumer<String> progress) {
         Stream.of(request.to(), request.since())
                 .filter(Objects::nonNull)
                 .forEach(moment -> progress.accept(moment.understood(selection.after())));
@@ -80,7 +80,7 @@ public final class UndoSession implements AutoCloseable {
     private boolean waitForDeletions(Survey read, UndoPlan plan, Consumer<String> progress) throws IOException {
         boolean waited = false;
         for (Step step : plan.steps()) {
-            Version present =
+            ObjectVersion present =
                     Objects.requireNonNull(read.timelines().get(step.key())).present();
             if (step.action() == Action.CREATE && !present.gone()) {
                 progress.accept("Waiting until the deletion of " + step.key() + " has finished");
@@ -160,7 +160,7 @@ public final class UndoSession implements AutoCloseable {
 
     /** The command that undoes the same changes, however much later. */
     public String repeatCommand() {
-        Selection selection = survey.selection();
+        UndoSelection selection = survey.selection();
         String command = request.to() == null
                 ? command(survey.scope(), selection.user(), selection.after(), selection.upTo())
                 : words(Stream.concat(survey.scope().stream(), Stream.of("--to", Long.toString(selection.after()))));

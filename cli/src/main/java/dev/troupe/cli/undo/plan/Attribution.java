@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 
 /** Finds who is behind each change. What controllers do to carry out a deletion belongs to the person who asked for it. */
 final class Attribution {
-    private final Selection selection;
+    private final UndoSelection selection;
     private final Map<ResourceKey, Timeline> timelines;
     private final Map<String, Deletion> deletionsByUid = new HashMap<>();
 
     private record Deletion(Timeline timeline, int index) {}
 
-    Attribution(Selection selection, Map<ResourceKey, Timeline> timelines) {
+    Attribution(UndoSelection selection, Map<ResourceKey, Timeline> timelines) {
         this.selection = selection;
         this.timelines = timelines;
         for (Timeline timeline : timelines.values()) {
@@ -32,31 +32,35 @@ final class Attribution {
     }
 
     /** The author of each version. */
-    List<Author> authors(Timeline timeline) {
+    List<ChangeAuthor> authors(Timeline timeline) {
         return IntStream.range(0, timeline.versions().size())
                 .mapToObj(index -> author(timeline, index))
                 .toList();
     }
 
-    private Author author(Timeline timeline, int index) {
-        Version change = timeline.at(index);
+    private ChangeAuthor author(Timeline timeline, int index) {
+        ObjectVersion change = timeline.at(index);
         if (index == 0) {
-            return new Author(Author.Role.OTHER, change.user(), change.revision());
+            return new ChangeAuthor(ChangeAuthor.Role.OTHER, change.user(), change.revision());
         }
         if (timeline.isByPerson(index)) {
             boolean selected = selection.covers(timeline.key(), change);
-            return new Author(selected ? Author.Role.SELECTED : Author.Role.OTHER, change.user(), change.revision());
+            return new ChangeAuthor(
+                    selected ? ChangeAuthor.Role.SELECTED : ChangeAuthor.Role.OTHER, change.user(), change.revision());
         }
-        Optional<Author> behind = cause(timeline, index).map(cause -> author(cause.timeline(), cause.index()));
+        Optional<ChangeAuthor> behind = cause(timeline, index).map(cause -> author(cause.timeline(), cause.index()));
         if (isSelectedLoss(timeline, index, behind.isPresent())) {
-            return new Author(Author.Role.SELECTED, behind.map(Author::user).orElse(change.user()), change.revision());
+            return new ChangeAuthor(
+                    ChangeAuthor.Role.SELECTED,
+                    behind.map(ChangeAuthor::user).orElse(change.user()),
+                    change.revision());
         }
-        return behind.orElse(new Author(Author.Role.CONTROLLER, change.user(), change.revision()));
+        return behind.orElse(new ChangeAuthor(ChangeAuthor.Role.CONTROLLER, change.user(), change.revision()));
     }
 
     /** A deletion by a controller counts if the user names its object, or if its cause may lie outside the namespace. */
     private boolean isSelectedLoss(Timeline timeline, int index, boolean causeKnown) {
-        Version change = timeline.at(index);
+        ObjectVersion change = timeline.at(index);
         if (change.exists()
                 || !timeline.changesExistence(index)
                 || !selection.covers(change.revision())
@@ -72,8 +76,8 @@ final class Attribution {
 
     /** The earlier deletion that made a controller delete this object, or take an owner from it. */
     private Optional<Deletion> cause(Timeline timeline, int index) {
-        Version before = timeline.at(index - 1);
-        Version after = timeline.at(index);
+        ObjectVersion before = timeline.at(index - 1);
+        ObjectVersion after = timeline.at(index);
         if (!before.exists()) {
             return Optional.empty();
         }

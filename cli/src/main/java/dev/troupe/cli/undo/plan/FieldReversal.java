@@ -24,11 +24,11 @@ import java.util.stream.IntStream;
  */
 final class FieldReversal {
     private final ResourceKey key;
-    private final List<Author> authors;
+    private final List<ChangeAuthor> authors;
     private final Consumer<Note> notes;
 
     /** @param authors of each version; that of the first is not used */
-    FieldReversal(ResourceKey key, List<Author> authors, Consumer<Note> notes) {
+    FieldReversal(ResourceKey key, List<ChangeAuthor> authors, Consumer<Note> notes) {
         this.key = key;
         this.authors = authors;
         this.notes = notes;
@@ -114,9 +114,9 @@ final class FieldReversal {
         if (field.equals(DeclaredState.LAST_APPLIED)) {
             return; // it repeats other fields, which have their own reports
         }
-        Author author = authors.get(change);
+        ChangeAuthor author = authors.get(change);
         notes.accept(
-                author.role() == Author.Role.OTHER
+                author.role() == ChangeAuthor.Role.OTHER
                         ? Note.conflict(key, path + " was changed later by " + author)
                         : Note.left(key, path + " was set later by " + author));
     }

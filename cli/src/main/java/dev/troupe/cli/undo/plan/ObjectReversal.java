@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
 final class ObjectReversal {
     private final Timeline timeline;
     private final ResourceKey key;
-    private final List<Author> authors;
+    private final List<ChangeAuthor> authors;
     private final Consumer<Note> notes;
     private final List<Integer> changes;
     private final List<Integer> selected;
-    private final Version present;
+    private final ObjectVersion present;
 
-    ObjectReversal(Timeline timeline, List<Author> authors, Consumer<Note> notes) {
+    ObjectReversal(Timeline timeline, List<ChangeAuthor> authors, Consumer<Note> notes) {
         this.timeline = timeline;
         this.key = timeline.key();
         this.authors = authors;
@@ -54,7 +54,7 @@ final class ObjectReversal {
         if (run.isEmpty()) {
             return present.exists() ? update() : deletedByOthers(existence.getLast());
         }
-        Version found = timeline.at(run.getFirst() - 1);
+        ObjectVersion found = timeline.at(run.getFirst() - 1);
         if (!found.exists()) {
             return present.exists() ? delete(run.getFirst()) : Optional.empty();
         }
@@ -81,7 +81,7 @@ final class ObjectReversal {
         return key.resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS);
     }
 
-    private boolean hasAnotherVolumeThan(Version former) {
+    private boolean hasAnotherVolumeThan(ObjectVersion former) {
         String had = former.object().at("/spec/volumeName").asText();
         String has = present.object().at("/spec/volumeName").asText();
         boolean waits = has.isEmpty()
@@ -95,8 +95,8 @@ final class ObjectReversal {
                 .filter(index -> timeline.at(index).exists())
                 .boxed()
                 .toList();
-        List<Version> versions = indexes.stream().map(timeline::at).toList();
-        if (versions.stream().anyMatch(Version::withheld)) {
+        List<ObjectVersion> versions = indexes.stream().map(timeline::at).toList();
+        if (versions.stream().anyMatch(ObjectVersion::withheld)) {
             boolean deleted =
                     timeline.versions().stream().skip(indexes.getFirst()).anyMatch(version -> !version.exists());
             notes.accept(Note.lost(
@@ -116,7 +116,8 @@ final class ObjectReversal {
         }
         return Optional.of(new FieldReversal(
                         key, indexes.stream().map(authors::get).toList(), notes)
-                .reverse(versions.stream().<JsonNode>map(Version::declared).toList()));
+                .reverse(
+                        versions.stream().<JsonNode>map(ObjectVersion::declared).toList()));
     }
 
     private Optional<Step> update() {
@@ -125,16 +126,17 @@ final class ObjectReversal {
 
     /** Also if only the managers of its fields are left to put back, after an interruption. */
     private Optional<Step> updateTo(ObjectNode wanted) {
-        return JsonEquality.same(wanted, present.declared()) && !FieldOwners.hasBorrowed(present.object())
+        return JsonEquality.same(wanted, present.declared()) && !FormerManagers.hasBorrowed(present.object())
                 ? Optional.empty()
                 : Optional.of(step(Action.UPDATE, present, wanted));
     }
 
     private Optional<Step> deletedByOthers(int deletion) {
-        Author author = authors.get(deletion);
+        ChangeAuthor author = authors.get(deletion);
         if (Derivation.makerOf(key, present.object()).isEmpty()) {
             String message = "it was deleted later by " + author;
-            notes.accept(author.role() == Author.Role.OTHER ? Note.conflict(key, message) : Note.left(key, message));
+            notes.accept(
+                    author.role() == ChangeAuthor.Role.OTHER ? Note.conflict(key, message) : Note.left(key, message));
         }
         return Optional.empty();
     }
@@ -149,12 +151,12 @@ final class ObjectReversal {
     }
 
     private Optional<Step> createdByOthers(int creation, ObjectNode wanted) {
-        Author author = authors.get(creation);
+        ChangeAuthor author = authors.get(creation);
         if (JsonEquality.same(wanted, present.declared())
                 || JsonEquality.same(wanted, timeline.at(creation).declared())) {
             return updateTo(present.declared()); // probably by this very undo
         }
-        if (author.role() == Author.Role.OTHER) {
+        if (author.role() == ChangeAuthor.Role.OTHER) {
             notes.accept(Note.conflict(key, "it was created again, with other content, by " + author));
             return Optional.empty();
         }
@@ -166,13 +168,13 @@ final class ObjectReversal {
     }
 
     private Optional<Step> delete(int creation) {
-        Version left = timeline.at(selected.getLast());
+        ObjectVersion left = timeline.at(selected.getLast());
         boolean asLeft = !present.differsFrom(left)
                 && present.metadata().uid().equals(left.metadata().uid());
-        Optional<Author> other = changes.stream()
+        Optional<ChangeAuthor> other = changes.stream()
                 .filter(change -> change > creation && !(asLeft && change > selected.getLast()))
                 .map(authors::get)
-                .filter(author -> author.role() == Author.Role.OTHER)
+                .filter(author -> author.role() == ChangeAuthor.Role.OTHER)
                 .reduce((earlier, later) -> later);
         if (other.isPresent()) {
             notes.accept(Note.conflict(key, "it is not deleted, because it was changed later by " + other.get()));
@@ -186,11 +188,11 @@ final class ObjectReversal {
         return madeAgain ? Optional.empty() : Optional.of(step(Action.DELETE, present, Json.object()));
     }
 
-    private Step step(Action action, Version base, ObjectNode wanted) {
+    private Step step(Action action, ObjectVersion base, ObjectNode wanted) {
         List<JsonNode> formers = selected.stream()
                 .map(change -> timeline.at(change - 1))
-                .filter(Version::exists)
-                .<JsonNode>map(Version::object)
+                .filter(ObjectVersion::exists)
+                .<JsonNode>map(ObjectVersion::object)
                 .toList();
         List<String> users = selected.stream()
                 .map(change -> authors.get(change).user())

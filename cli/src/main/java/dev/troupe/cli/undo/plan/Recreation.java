@@ -26,7 +26,7 @@ public final class Recreation {
                 }
             }
             case Resources.PODS -> {
-                if (FieldOwners.isDeclared(former, "nodeName")) {
+                if (FormerManagers.isDeclared(former, "nodeName")) {
                     copy(spec, object, "nodeName");
                 }
             }
@@ -46,7 +46,7 @@ public final class Recreation {
         return object;
     }
 
-    private static boolean isBoundByHand(Version version) {
+    private static boolean isBoundByHand(ObjectVersion version) {
         return version.metadata().annotation(DeclaredState.BOUND_BY_CONTROLLER).isEmpty();
     }
 

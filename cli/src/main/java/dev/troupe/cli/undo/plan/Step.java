@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record Step(
         Action action,
         ResourceKey key,
-        Version base,
+        ObjectVersion base,
         ObjectNode wanted,
         List<JsonNode> formers,
         List<String> users,

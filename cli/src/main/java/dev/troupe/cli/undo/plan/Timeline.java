@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  *
  * @param versions at least one
  */
-public record Timeline(ResourceKey key, List<Version> versions) {
+public record Timeline(ResourceKey key, List<ObjectVersion> versions) {
 
     /** @param lines of {@code /troupe/versions}, without the first */
     public static Map<ResourceKey, Timeline> of(List<JsonNode> lines) {
@@ -25,21 +25,21 @@ public record Timeline(ResourceKey key, List<Version> versions) {
         for (JsonNode line : lines) {
             ResourceKey key =
                     new ResourceKey(Json.text(line, "resource"), Json.text(line, "namespace"), Json.text(line, "name"));
-            List<Version> versions =
+            List<ObjectVersion> versions =
                     timelines.computeIfAbsent(key, unused -> new Timeline(key, new ArrayList<>())).versions;
             if (versions.isEmpty() && Json.text(line, "type").equals("CREATED")) {
-                versions.add(Version.NONE);
+                versions.add(ObjectVersion.NONE);
             }
-            versions.add(Version.of(key, line));
+            versions.add(ObjectVersion.of(key, line));
         }
         return timelines;
     }
 
-    public Version at(int index) {
+    public ObjectVersion at(int index) {
         return versions.get(index);
     }
 
-    public Version present() {
+    public ObjectVersion present() {
         return versions.getLast();
     }
 
@@ -66,7 +66,7 @@ public record Timeline(ResourceKey key, List<Version> versions) {
     }
 
     /** Whether it was created or deleted in a period. */
-    public boolean changesExistenceIn(Selection period) {
+    public boolean changesExistenceIn(UndoSelection period) {
         return changes().stream()
                 .anyMatch(index ->
                         changesExistence(index) && period.covers(at(index).revision()));

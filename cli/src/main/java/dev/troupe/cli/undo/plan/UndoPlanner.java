@@ -18,7 +18,8 @@ public final class UndoPlanner {
     private UndoPlanner() {}
 
     /** @throws IllegalArgumentException if an exclusion matches nothing: a typing error must not delete what was to stay */
-    public static UndoPlan plan(Map<ResourceKey, Timeline> timelines, Selection selection, List<Exclusion> exclusions) {
+    public static UndoPlan plan(
+            Map<ResourceKey, Timeline> timelines, UndoSelection selection, List<Exclusion> exclusions) {
         for (Exclusion exclusion : exclusions) {
             if (timelines.values().stream().noneMatch(exclusion::matches)) {
                 throw new IllegalArgumentException(

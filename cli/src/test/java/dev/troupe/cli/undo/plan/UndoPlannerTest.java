@@ -46,7 +46,7 @@ class UndoPlannerTest {
     }
 
     private UndoPlan undo(String user) {
-        return UndoPlanner.plan(Timeline.of(lines), new Selection(0, Long.MAX_VALUE, user, null), List.of());
+        return UndoPlanner.plan(Timeline.of(lines), new UndoSelection(0, Long.MAX_VALUE, user, null), List.of());
     }
 
     private static String spec(UndoPlan plan) {
@@ -154,9 +154,9 @@ class UndoPlannerTest {
     void seesWhetherAChangeAfterThePlanIsInTheWay() {
         JsonNode planned = Json.read("{\"spec\":{\"a\":2,\"b\":1}}");
         JsonNode patch = Json.read("{\"spec\":{\"a\":1}}");
-        assertThat(Differences.overwrites(patch, planned, Json.read("{\"spec\":{\"a\":2,\"b\":9}}")))
+        assertThat(DeclaredDifferences.overwrites(patch, planned, Json.read("{\"spec\":{\"a\":2,\"b\":9}}")))
                 .isFalse();
-        assertThat(Differences.overwrites(patch, planned, Json.read("{\"spec\":{\"a\":3,\"b\":1}}")))
+        assertThat(DeclaredDifferences.overwrites(patch, planned, Json.read("{\"spec\":{\"a\":3,\"b\":1}}")))
                 .isTrue();
     }
 }

@@ -17,7 +17,7 @@ import dev.troupe.api.view.ObjectMetaView;
  * @param object the whole object; after a deletion its last state
  * @param declared the result of {@link DeclaredState#of}
  */
-public record Version(
+public record ObjectVersion(
         long revision,
         String user,
         boolean exists,
@@ -26,13 +26,13 @@ public record Version(
         ObjectNode object,
         ObjectNode declared) {
     /** What precedes a creation. */
-    static final Version NONE = new Version(0, "", false, true, false, Json.object(), Json.object());
+    static final ObjectVersion NONE = new ObjectVersion(0, "", false, true, false, Json.object(), Json.object());
 
     /** @param line of {@code /troupe/versions} */
-    static Version of(ResourceKey key, JsonNode line) {
+    static ObjectVersion of(ResourceKey key, JsonNode line) {
         ObjectNode object = (ObjectNode) line.path("object");
         boolean gone = Json.text(line, "type").equals("DELETED");
-        return new Version(
+        return new ObjectVersion(
                 line.path("revision").asLong(),
                 Json.text(line, "user"),
                 !gone && !ObjectMetaView.of(object).isTerminating(),
@@ -47,7 +47,7 @@ public record Version(
     }
 
     /** Whether this version declares something else than an earlier one. Withheld content may differ. */
-    boolean differsFrom(Version earlier) {
+    boolean differsFrom(ObjectVersion earlier) {
         return exists != earlier.exists
                 || (exists && (withheld || earlier.withheld || !JsonEquality.same(declared, earlier.declared)));
     }

@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares declared states. */
-public final class Differences {
+public final class DeclaredDifferences {
     private static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
 
-    private Differences() {}
+    private DeclaredDifferences() {}
 
     /** The fields that a step changes, as in {@code /troupe/diff}. A Secret shows only which ones. */
     public static ArrayNode fields(Step step) {

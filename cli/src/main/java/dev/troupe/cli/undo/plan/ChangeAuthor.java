@@ -5,7 +5,7 @@ package dev.troupe.cli.undo.plan;
  *
  * @param user for what a deletion took with it, the person who asked for this deletion
  */
-record Author(Role role, String user, long revision) {
+record ChangeAuthor(Role role, String user, long revision) {
     enum Role {
         /** The change is to be undone. */
         SELECTED,

@@ -17,17 +17,17 @@ import java.util.stream.Stream;
  * Gives the fields that an undo has written back to their former managers. If they stayed with the undo, the next server-side
  * apply would have conflicts, and would not remove a field that its file no longer has.
  */
-public final class FieldOwners {
+public final class FormerManagers {
     /** The field manager of an undo's writes. */
     public static final String MANAGER = "troupe-undo";
 
     private static final String ITSELF = ".";
 
-    private FieldOwners() {}
+    private FormerManagers() {}
 
     /** Whether an undo still manages fields of an object. */
     public static boolean hasBorrowed(JsonNode object) {
-        return entries(object).valueStream().anyMatch(FieldOwners::isUndo);
+        return entries(object).valueStream().anyMatch(FormerManagers::isUndo);
     }
 
     /** Whether somebody other than the scheduler has written a field of the spec. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param user only those of this user; empty for those of all people
  * @param object only those of this object, and what its deletion took with it; null for all objects
  */
-public record Selection(
+public record UndoSelection(
         long after, long upTo, String user, @Nullable ResourceKey object) {
 
     boolean covers(long revision) {
@@ -19,7 +19,7 @@ public record Selection(
     }
 
     /** Whether a person's change is one of them. */
-    boolean covers(ResourceKey key, Version change) {
+    boolean covers(ResourceKey key, ObjectVersion change) {
         return covers(change.revision())
                 && (user.isEmpty() || user.equals(change.user()))
                 && (object == null || object.equals(key));
