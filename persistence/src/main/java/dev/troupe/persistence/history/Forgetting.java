@@ -18,13 +18,16 @@ public final class Forgetting {
             "SELECT swept, forgotten_swept, without_upgrade OR EXISTS (SELECT FROM finished_upgrade"
                     + " WHERE schema_version >= " + Migrations.FORGETS + ") FROM troupe_history, troupe_forgotten";
 
+    /** Also the rows before a deletion: a backup that was made during a compaction still has them. */
     private static final String REMOVE = """
             WITH looked AS (
-              SELECT ordering FROM event_journal WHERE ordering > ? AND ordering <= ? ORDER BY ordering LIMIT ?),
+              SELECT ordering, persistence_id, sequence_number, event_ser_id,
+                     substring(event_payload FROM 1 FOR 1) = 'D'::bytea AS deletes
+                FROM event_journal WHERE ordering > ? AND ordering <= ? ORDER BY ordering LIMIT ?),
             gone AS (
               DELETE FROM event_journal old USING looked
-               WHERE old.ordering = looked.ordering AND event_ser_id = ? AND sequence_number <= ?
-                 AND substring(event_payload FROM 1 FOR 1) = 'D'::bytea
+               WHERE looked.deletes AND looked.event_ser_id = ? AND looked.sequence_number <= ?
+                 AND old.persistence_id = looked.persistence_id AND old.sequence_number <= looked.sequence_number
               RETURNING 1)
             UPDATE troupe_history SET forgotten_swept = coalesce((SELECT max(ordering) FROM looked), ?)
             RETURNING forgotten_swept, (SELECT count(*) FROM gone)""";

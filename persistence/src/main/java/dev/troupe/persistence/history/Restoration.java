@@ -228,7 +228,7 @@ public final class Restoration {
             execute(
                     connection,
                     "UPDATE troupe_history SET compacted = " + reader.compacted() + ", swept = " + reader.compacted()
-                            + ", forgotten_swept = 0; UPDATE troupe_forgotten SET revision = 0");
+                            + ", forgotten_swept = 0; UPDATE troupe_forgotten SET revision = 0, without_upgrade = false");
             List<String> erased = moment == null ? List.of() : past.deleteErased(begins);
             connection.commit();
             execute(connection, "ANALYZE event_journal");

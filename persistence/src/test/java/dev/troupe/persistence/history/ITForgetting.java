@@ -113,6 +113,16 @@ class ITForgetting {
     }
 
     @Test
+    void anObjectWhoseEarlierRowsCompactionHasMissedDoesNotComeBack() throws Exception {
+        write();
+        execute(database, "UPDATE troupe_history SET compacted = 7, swept = 7"); // as a restoration leaves it
+
+        forgetAll();
+
+        assertThat(column(database, ORDERINGS)).containsExactly("4", "7");
+    }
+
+    @Test
     void nothingIsForgottenBeforeAnUpgradeIsFinished() throws Exception {
         execute(database, "UPDATE troupe_forgotten SET without_upgrade = false");
         write();

@@ -36,6 +36,7 @@ class LogEntryTest {
         Admit         | {"id":"b-1","name":"b","address":"192.0.2.2:25521"}
         Remove        | {"id":"b-1"}
         Compact       | {"revision":7}
+        Forget        | {"revision":7}
         AddKey        | {"id":"k","wrapped":"AQI=","createdMillis":9}
         DeleteEvents  | {"persistenceId":"p","to":4}
         FinishUpgrade | {"schema":9}
