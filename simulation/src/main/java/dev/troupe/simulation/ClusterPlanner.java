@@ -14,8 +14,8 @@ import dev.troupe.simulation.copy.ClusterCopy;
 import dev.troupe.simulation.copy.CopyLimits;
 import dev.troupe.simulation.copy.CopyParts;
 import dev.troupe.simulation.copy.CopyState;
-import dev.troupe.simulation.report.Comparison;
-import dev.troupe.simulation.report.Report;
+import dev.troupe.simulation.report.PlanReporter;
+import dev.troupe.simulation.report.StateComparison;
 import dev.troupe.simulation.report.Workloads;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +65,7 @@ public final class ClusterPlanner implements Planner {
     }
 
     private ObjectNode plan(PlanRequest request, CallerRights rights) {
-        Report report = new Report();
+        PlanReporter report = new PlanReporter();
         ManifestStep manifests = new ManifestStep(request, rights, report);
         DrainStep drain = new DrainStep(request.drain(), rights);
         LossStep loss = new LossStep(request.lose(), rights, replicated.getAsBoolean());
@@ -94,10 +94,10 @@ public final class ClusterPlanner implements Planner {
             }
             Workloads workloads = new Workloads(readable, before, after);
             drain.addTo(report, workloads);
-            new Comparison(before, after, manifests.changed(), workloads).addTo(report, copy.takeIncidents());
+            new StateComparison(before, after, manifests.changed(), workloads).addTo(report, copy.takeIncidents());
             if (CronJobTrial.start(copy, manifests.changed(), report)) {
                 CopyState tried = copy.settle();
-                new Comparison(after, tried, Set.of(), new Workloads(readable, tried)).addPodsThatDoNotRun(report);
+                new StateComparison(after, tried, Set.of(), new Workloads(readable, tried)).addPodsThatDoNotRun(report);
             }
             return report.toJson(copy.origin());
         }

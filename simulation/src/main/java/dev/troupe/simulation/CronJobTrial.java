@@ -13,8 +13,8 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.simulation.FindingType;
 import dev.troupe.simulation.copy.ClusterCopy;
-import dev.troupe.simulation.report.Report;
-import dev.troupe.simulation.report.Subject;
+import dev.troupe.simulation.report.FindingSubject;
+import dev.troupe.simulation.report.PlanReporter;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodFactory;
 import java.time.Instant;
@@ -27,7 +27,7 @@ final class CronJobTrial {
     private CronJobTrial() {}
 
     /** Returns whether a Job was created. */
-    static boolean start(ClusterCopy copy, Set<ResourceKey> changed, Report report) {
+    static boolean start(ClusterCopy copy, Set<ResourceKey> changed, PlanReporter report) {
         boolean started = false;
         for (StoredObject cronJob :
                 copy.feed().list(FeedFilter.of(Resources.CRON_JOBS)).objects()) {
@@ -37,7 +37,7 @@ final class CronJobTrial {
                 if (written.isCompletedExceptionally()) {
                     String refusal =
                             ObjectWriter.refusal(written.exceptionNow()).text();
-                    report.add(FindingType.PODS_REFUSED, Subject.of(cronJob), "Error creating job: " + refusal);
+                    report.add(FindingType.PODS_REFUSED, FindingSubject.of(cronJob), "Error creating job: " + refusal);
                 } else {
                     started = true;
                 }

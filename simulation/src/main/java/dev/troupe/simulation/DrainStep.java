@@ -14,8 +14,8 @@ import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.protocol.simulation.FindingType;
 import dev.troupe.simulation.copy.ClusterCopy;
-import dev.troupe.simulation.report.Report;
-import dev.troupe.simulation.report.Subject;
+import dev.troupe.simulation.report.FindingSubject;
+import dev.troupe.simulation.report.PlanReporter;
 import dev.troupe.simulation.report.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ final class DrainStep {
     }
 
     /** Cordons all nodes, and then empties one after the other. */
-    void run(ClusterCopy copy, Report report) {
+    void run(ClusterCopy copy, PlanReporter report) {
         authorize(copy.feed()); // the objects may have brought further pods
         ObjectNode cordon = Json.object();
         cordon.putObject("spec").put("unschedulable", true);
@@ -83,7 +83,7 @@ final class DrainStep {
                     rights.options(MANAGER, false, copy.now())));
             if (written.isCompletedExceptionally()) {
                 String message = ObjectWriter.refusal(written.exceptionNow()).text();
-                report.add(FindingType.DRAIN_BLOCKED, new Subject("Node", "", node), message);
+                report.add(FindingType.DRAIN_BLOCKED, new FindingSubject("Node", "", node), message);
                 return;
             }
         }
@@ -123,7 +123,7 @@ final class DrainStep {
         return Optional.empty();
     }
 
-    void addTo(Report report, Workloads workloads) {
+    void addTo(PlanReporter report, Workloads workloads) {
         blocked.forEach((pod, refusal) -> {
             boolean namesBudget = !refusal.causes().isEmpty()
                     && rights.mayList(

@@ -10,8 +10,8 @@ import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.simulation.FindingType;
 import dev.troupe.simulation.copy.ClusterCopy;
-import dev.troupe.simulation.report.Report;
-import dev.troupe.simulation.report.Subject;
+import dev.troupe.simulation.report.FindingSubject;
+import dev.troupe.simulation.report.PlanReporter;
 import java.util.List;
 import java.util.Set;
 
@@ -39,7 +39,7 @@ record LossStep(List<String> nodes, CallerRights rights, boolean needsMajority) 
         }
     }
 
-    void run(ClusterCopy copy, Report report) {
+    void run(ClusterCopy copy, PlanReporter report) {
         List<StoredObject> control = copy.feed()
                 .list(FeedFilter.of(Resources.NODES)
                         .matching(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)))
@@ -53,7 +53,7 @@ record LossStep(List<String> nodes, CallerRights rights, boolean needsMajority) 
                     .filter(node -> nodes.contains(node.key().name()))
                     .forEach(node -> report.add(
                             FindingType.NO_CONTROL_PLANE,
-                            Subject.of(node),
+                            FindingSubject.of(node),
                             left + " of " + control.size() + " control nodes are left, so the API stops, and no pod is"
                                     + " replaced until enough are back"));
         }

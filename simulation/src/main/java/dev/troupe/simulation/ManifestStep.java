@@ -18,8 +18,8 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.simulation.FindingType;
 import dev.troupe.simulation.copy.ClusterCopy;
-import dev.troupe.simulation.report.Report;
-import dev.troupe.simulation.report.Subject;
+import dev.troupe.simulation.report.FindingSubject;
+import dev.troupe.simulation.report.PlanReporter;
 import dev.troupe.workload.plan.PodFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,12 +39,12 @@ final class ManifestStep {
 
     private final PlanRequest request;
     private final CallerRights rights;
-    private final Report report;
+    private final PlanReporter report;
     private final DeclaredFields declared;
     private final Set<ResourceKey> applied = new HashSet<>();
     private final Set<ResourceKey> changed = new HashSet<>();
 
-    ManifestStep(PlanRequest request, CallerRights rights, Report report) {
+    ManifestStep(PlanRequest request, CallerRights rights, PlanReporter report) {
         this.request = request;
         this.rights = rights;
         this.report = report;
@@ -85,7 +85,7 @@ final class ManifestStep {
         for (ObjectNode manifest : manifests) {
             ServedResource resource = find(resources, manifest);
             String kind = Json.text(manifest, "kind");
-            Subject subject = new Subject(
+            FindingSubject subject = new FindingSubject(
                     kind,
                     resource == null || !resource.kind().namespaced() ? "" : namespace(manifest),
                     name(manifest).isEmpty() ? prefix(manifest) : name(manifest));
@@ -100,7 +100,7 @@ final class ManifestStep {
         }
     }
 
-    private void apply(ClusterCopy copy, ServedResource resource, ObjectNode manifest, Subject subject) {
+    private void apply(ClusterCopy copy, ServedResource resource, ObjectNode manifest, FindingSubject subject) {
         ResourceKey key = key(resource, manifest);
         StoredObject before = copy.feed().find(key).orElse(null);
         rights.require(before == null ? "create" : "patch", key);
@@ -155,7 +155,7 @@ final class ManifestStep {
         return new WriteRequest.Patch(key, "", WriteRequest.PatchType.APPLY, Json.write(object), options);
     }
 
-    private void refuse(Subject subject, String message) {
+    private void refuse(FindingSubject subject, String message) {
         report.object(subject, "refused");
         report.add(FindingType.REFUSED, subject, message);
     }

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.blame;
 
-import static dev.troupe.apiserver.history.JsonLines.line;
+import static dev.troupe.apiserver.history.LineResponse.line;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;

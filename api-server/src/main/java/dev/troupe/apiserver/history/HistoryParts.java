@@ -33,11 +33,11 @@ public record HistoryParts(
     }
 
     /** Writes a response of JSON lines on a worker. */
-    public void lines(RequestContext requestContext, JsonLines.Writer writer) {
-        stream(requestContext, JsonLines.TYPE, writer);
+    public void lines(RequestContext requestContext, LineResponse.Writer writer) {
+        stream(requestContext, LineResponse.TYPE, writer);
     }
 
-    void stream(RequestContext requestContext, String contentType, JsonLines.Writer writer) {
+    void stream(RequestContext requestContext, String contentType, LineResponse.Writer writer) {
         workers.execute(() -> {
             StreamingResponse answer = new StreamingResponse(requestContext, contentType);
             try {

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.history;
 
-import static dev.troupe.apiserver.history.JsonLines.line;
+import static dev.troupe.apiserver.history.LineResponse.line;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;

@@ -5,7 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.history.HistoryParts;
 import dev.troupe.apiserver.history.HistoryRoute;
-import dev.troupe.apiserver.history.JsonLines;
+import dev.troupe.apiserver.history.LineResponse;
 import dev.troupe.apiserver.history.ResourceArgument;
 import dev.troupe.apiserver.history.VisiblePast;
 import dev.troupe.apiserver.node.LogTails;
@@ -34,7 +34,7 @@ public final class WhyRoute implements HistoryRoute {
         Query query = requestContext.query();
         String namespace = query.has("namespace") ? query.text("namespace") : "default";
         List<ResourceKey> keys = ResourceArgument.parse(query.text("object"), namespace, parts.kinds());
-        parts.lines(requestContext, out -> JsonLines.line(out, explain(keys, query, caller)));
+        parts.lines(requestContext, out -> LineResponse.line(out, explain(keys, query, caller)));
     }
 
     private ObjectNode explain(List<ResourceKey> keys, Query query, UserInfo caller) {

@@ -1,6 +1,7 @@
 package dev.troupe.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.cli.client.ClientArchive;
 import dev.troupe.cli.client.ClusterSearch;
@@ -93,7 +94,7 @@ public final class AtCommand implements Callable<Integer> {
             return Moment.parse(String.join(" ", words));
         } catch (IllegalArgumentException e) {
             throw noCommand && words.size() > 1
-                    ? new IllegalArgumentException(e.getMessage() + "; a command comes after --", e)
+                    ? new IllegalArgumentException(Failures.text(e) + "; a command comes after --", e)
                     : e;
         }
     }

@@ -193,11 +193,9 @@ class ITOutages {
     @Order(5)
     void aDeletedObjectComesBackFromHistory() throws Exception {
         kubectl.run("create", "configmap", "prices", "--from-literal=tea=3");
-        kubectl.run("label", "configmap", "prices", "app=shop");
-        String revision = kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.metadata.resourceVersion}");
         kubectl.run("delete", "configmap", "prices");
         Runbook.of("disasters.md", "Objects were deleted by mistake")
-                .with("10m", revision)
+                .with("-n shop", "--yes")
                 .follow(LocalShell.of(cluster));
         assertThat(kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.data.tea}"))
                 .isEqualTo("3");

@@ -8,8 +8,6 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.persistence.history.Restoration;
-import dev.troupe.persistence.journal.Continuity;
 import dev.troupe.persistence.journal.EntryCodec;
 import dev.troupe.persistence.journal.JournalException;
 import dev.troupe.persistence.replication.raft.MemberChannels;
@@ -23,10 +21,8 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +30,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -52,8 +47,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ITMembers {
     private static final String SECRET_ROWS =
             "SELECT event_ser_manifest FROM event_journal WHERE starts_with(persistence_id, 'secrets/') ORDER BY ordering";
-
-    private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
 
     private static final String FORGOTTEN_ROWS =
             "SELECT ordering FROM event_journal WHERE persistence_id = 'configmaps/default/forgotten'";
@@ -73,14 +66,6 @@ class ITMembers {
 
     private static ResourceKey secret(String name) {
         return new ResourceKey("secrets", "default", name);
-    }
-
-    private String value(String node, ResourceKey key) {
-        members.node(node).passivate(key);
-        return Objects.requireNonNull(members.node(node).get(key).object())
-                .tree()
-                .at("/data/k")
-                .asText();
     }
 
     @Test
@@ -120,7 +105,7 @@ class ITMembers {
 
         assertThat(writer.get()).isTrue();
         await().untilAsserted(() -> assertThat(watch.heard()).isEqualTo(written));
-        assertThat(value("c", secret("early"))).isEqualTo("hunter2");
+        assertThat(members.value("c", secret("early"))).isEqualTo("hunter2");
         assertThat(members.node("c").persistence().history().revisionAt(new PointInTime.Revision(from)))
                 .isEqualTo(from);
         assertThat(members.differences("b", 3)).isEmpty();
@@ -147,8 +132,8 @@ class ITMembers {
         assertThatThrownBy(jobs.get(1)::join).hasCauseInstanceOf(JournalException.Unwritable.class);
         assertThatThrownBy(jobs.get(2)::join).hasCauseInstanceOf(JournalException.Unwritable.class);
         jobs.get(3).join();
-        assertThat(value("c", map("twice"))).isEqualTo("first");
-        assertThat(value("c", map("largest")).length()).isEqualTo(RaftOptions.MAX_ENTRY_BYTES - 1000);
+        assertThat(members.value("c", map("twice"))).isEqualTo("first");
+        assertThat(members.value("c", map("largest")).length()).isEqualTo(RaftOptions.MAX_ENTRY_BYTES - 1000);
     }
 
     @Test
@@ -183,7 +168,7 @@ class ITMembers {
         members.start("b");
         members.awaitRoles(3, 0);
 
-        assertThat(value("c", secret("late"))).isEqualTo("hunter3");
+        assertThat(members.value("c", secret("late"))).isEqualTo("hunter3");
         assertThat(members.node("c").persistence().history().extent().compacted())
                 .isEqualTo(compacted);
         List<String> rows = members.query("a", SECRET_ROWS);
@@ -244,7 +229,7 @@ class ITMembers {
         members.start("b");
         members.awaitRoles(3, 0);
 
-        assertThat(value("b", map("unflushed"))).isEqualTo("x");
+        assertThat(members.value("b", map("unflushed"))).isEqualTo("x");
         assertThat(members.differences("b", 3)).isEmpty();
     }
 
@@ -271,7 +256,7 @@ class ITMembers {
         members.start("f");
         members.awaitRoles(3, 1);
         assertThat(members.group("a").roles().listeners()).containsExactly(listener);
-        assertThat(value("f", map("joining"))).isEqualTo("a listener");
+        assertThat(members.value("f", map("joining"))).isEqualTo("a listener");
         assertThat(members.differences("f", 4)).isEmpty();
         members.remove("f");
         members.awaitRoles(3, 0);
@@ -313,7 +298,7 @@ class ITMembers {
 
         members.node("b").put(map("forgotten"), "second life");
 
-        assertThat(value("c", map("forgotten"))).isEqualTo("second life");
+        assertThat(members.value("c", map("forgotten"))).isEqualTo("second life");
         assertThat(members.differences("c", 3)).isEmpty();
     }
 
@@ -350,79 +335,6 @@ class ITMembers {
     @Test
     @Order(9)
     void aSurvivorKeepsWhatOnlyItsLogHas() throws Exception {
-        String survivor = members.leader();
-        List<String> lost =
-                Stream.of("a", "b", "c").filter(name -> !name.equals(survivor)).toList();
-        TestNode node = members.node(survivor);
-        members.stop(lost.get(0));
-        assertThat(members.group(survivor).canSpare(members.group(lost.get(1)).self()))
-                .isFalse();
-        long acknowledged = node.put(map("acknowledged"), "x").revision();
-        // Not by a stop, which can take so long that the leader steps down before the write comes.
-        CodeInjectionForTesting.put(APPEND_ENTRIES, (_, _, _) -> {
-            throw new IllegalStateException("the test lets no follower take entries");
-        });
-        CompletableFuture<Void> undecided =
-                node.append(Entries.creation(map("uncommitted"), "x"), 1).toCompletableFuture();
-        try {
-            members.stop(lost.get(1));
-        } finally {
-            CodeInjectionForTesting.remove(APPEND_ENTRIES);
-        }
-
-        assertThatThrownBy(undecided::join)
-                .cause()
-                .isInstanceOfSatisfying(
-                        JournalException.Unavailable.class,
-                        failure -> assertThat(failure.undecided()).isTrue());
-        assertThatThrownBy(() -> node.feed().catchUp().toCompletableFuture().join())
-                .hasMessageContaining("no majority");
-        assertThat(node.feed().find(map("acknowledged"))).isPresent();
-        assertThat(node.feed().find(map("uncommitted"))).isEmpty();
-        members.stop(survivor);
-
-        ReplicationSettings settings = members.settings(survivor);
-        new MemberFiles(settings).beginRecovery();
-        assertThatThrownBy(() -> members.start(survivor)).hasStackTraceContaining("run troupe recover again");
-        Path copies = settings.directory().resolveSibling("copies");
-        SurvivorRecovery.Recovered recovered =
-                Restoration.within(PersistenceSettings.from(members.config(survivor)), database -> {
-                    SurvivorRecovery recovery = new SurvivorRecovery(settings, database);
-                    assertThat(recovery.inspect().answering()).isEmpty();
-                    return recovery.run(copies);
-                });
-
-        assertThat(recovered.revision()).isEqualTo(acknowledged + 1);
-        assertThat(copies.resolve("journal.backup")).isNotEmptyFile();
-        TestNode alone = members.start(survivor);
-        assertThat(alone.persistence().group()).isEmpty();
-        assertThat(value(survivor, map("uncommitted"))).isEqualTo("x");
-        assertThat(alone.put(map("new-era"), "x").revision()).isGreaterThan(Continuity.ERA);
-        theLostMembersCannotReach(survivor, lost);
-        theOnlyMemberMovesWithAllItsWrites(survivor);
-    }
-
-    private void theOnlyMemberMovesWithAllItsWrites(String name) throws Exception {
-        long revision = members.node(name).put(map("before-move"), "x").revision();
-        EmbeddedPostgres.killRunning(members.settings(name).directory().resolveSibling(""));
-        members.awaitExit(name);
-        members.move(name);
-        TestNode moved = members.start(name);
-        assertThat(moved.persistence().group()).isEmpty();
-        assertThat(moved.put(map("after-move"), "x").revision()).isEqualTo(revision + 1);
-    }
-
-    private void theLostMembersCannotReach(String survivor, List<String> lost) throws Exception {
-        members.node(survivor).persistence().replicate(1).serving();
-        members.start(lost.get(0));
-        members.start(lost.get(1));
-
-        await().atMost(TestMembers.PATIENCE)
-                .ignoreExceptions()
-                .until(() -> members.node(lost.get(0)).put(map("old-era"), "x").exists());
-
-        members.node(survivor).put(map("new-era"), "y");
-        assertThat(members.node(survivor).feed().find(map("old-era"))).isEmpty();
-        assertThat(members.group(survivor).roles().voters()).hasSize(1);
+        new SurvivorDrill(members).run();
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.support.TestDatabase;
@@ -143,6 +144,15 @@ final class TestMembers implements AutoCloseable {
 
     TestNode node(String name) {
         return Objects.requireNonNull(running.get(name), name);
+    }
+
+    /** The data of an object, as a new entity on this node reads it. */
+    String value(String name, ResourceKey key) {
+        node(name).passivate(key);
+        return Objects.requireNonNull(node(name).get(key).object())
+                .tree()
+                .at("/data/k")
+                .asText();
     }
 
     JournalGroup group(String name) {

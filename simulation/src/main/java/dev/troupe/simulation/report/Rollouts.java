@@ -42,7 +42,7 @@ final class Rollouts {
         }
     }
 
-    static void addTo(Report report, Comparison comparison) {
+    static void addTo(PlanReporter report, StateComparison comparison) {
         for (String resource : RESOURCES) {
             for (StoredObject workload : comparison.after().of(resource)) {
                 if (Workloads.controller(workload)
@@ -61,10 +61,10 @@ final class Rollouts {
         }
     }
 
-    private static void add(Report report, Comparison comparison, StoredObject workload) {
+    private static void add(PlanReporter report, StateComparison comparison, StoredObject workload) {
         StoredObject old = comparison.before().objects().get(workload.key());
         Progress progress = Progress.of(workload);
-        Subject subject = comparison.workloads().itself(workload);
+        FindingSubject subject = comparison.workloads().itself(workload);
         String available = progress.available() + " of " + progress.desired() + " pods available";
         boolean isShort = progress.available() < progress.desired();
         if (old == null || old.metadata().generation() != workload.metadata().generation()) {

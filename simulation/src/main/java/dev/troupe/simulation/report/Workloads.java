@@ -56,20 +56,20 @@ public final class Workloads {
     }
 
     /** The highest of the chain that the caller may read, up to the first custom kind, whose parts may differ. */
-    public @Nullable Subject of(StoredObject object) {
-        Subject highest = null;
+    public @Nullable FindingSubject of(StoredObject object) {
+        FindingSubject highest = null;
         for (StoredObject each : chain(object)) {
             if (highest != null && Kinds.builtIn().find(each.key().resource()) == null) {
                 break;
             }
-            highest = readable.test(each.key()) ? Subject.of(each) : highest;
+            highest = readable.test(each.key()) ? FindingSubject.of(each) : highest;
         }
         return highest;
     }
 
     /** The object itself, if the caller may read it. */
     @Nullable
-    Subject itself(StoredObject object) {
-        return readable.test(object.key()) ? Subject.of(object) : null;
+    FindingSubject itself(StoredObject object) {
+        return readable.test(object.key()) ? FindingSubject.of(object) : null;
     }
 }

@@ -7,11 +7,11 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
 /** A response with one JSON document in each line. */
-public final class JsonLines {
+public final class LineResponse {
     static final String TYPE = "application/x-ndjson";
     private static final byte[] NEW_LINE = {'\n'};
 
-    private JsonLines() {}
+    private LineResponse() {}
 
     /** Writes a response. */
     @FunctionalInterface

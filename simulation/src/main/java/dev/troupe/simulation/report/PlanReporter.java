@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the result of a plan. A subject is null if the caller may not read it; then it is only counted. */
-public final class Report {
+public final class PlanReporter {
     private final ArrayNode objects = Json.array();
     private final ArrayNode workloads = Json.array();
     private final Map<String, Integer> hiddenPods = new LinkedHashMap<>();
@@ -18,31 +18,31 @@ public final class Report {
     /** With the number of pods that each concerns. */
     private final Map<Finding, Integer> findings = new LinkedHashMap<>();
 
-    private record Finding(FindingType type, @Nullable Subject subject, String message) {}
+    private record Finding(FindingType type, @Nullable FindingSubject subject, String message) {}
 
     /** @param result {@code created}, {@code changed}, {@code unchanged} or {@code refused} */
-    public void object(Subject subject, String result) {
+    public void object(FindingSubject subject, String result) {
         ObjectNode entry = objects.addObject();
         subject.putInto(entry);
         entry.put("result", result);
     }
 
     /** Adds a finding about an object. */
-    public void add(FindingType type, @Nullable Subject subject, String message) {
+    public void add(FindingType type, @Nullable FindingSubject subject, String message) {
         add(type, subject, message, subject == null ? 1 : 0);
     }
 
     /** Adds a finding about one pod of a workload; equal ones are counted. */
-    public void addPod(FindingType type, @Nullable Subject workload, String message) {
+    public void addPod(FindingType type, @Nullable FindingSubject workload, String message) {
         add(type, workload, message, 1);
     }
 
-    private void add(FindingType type, @Nullable Subject subject, String message, int count) {
+    private void add(FindingType type, @Nullable FindingSubject subject, String message, int count) {
         findings.merge(new Finding(type, subject, subject == null ? "" : message), count, Integer::sum);
     }
 
     /** Returns the new entry, for details; one that goes nowhere if the workload is hidden. */
-    ObjectNode workload(@Nullable Subject subject, int restart, int start, int stop) {
+    ObjectNode workload(@Nullable FindingSubject subject, int restart, int start, int stop) {
         if (subject == null) {
             hiddenPods.merge("restart", restart, Integer::sum);
             hiddenPods.merge("start", start, Integer::sum);
@@ -74,7 +74,7 @@ public final class Report {
 
     private static ObjectNode toJson(Finding finding, int count) {
         ObjectNode entry = Json.object().put("type", finding.type().id());
-        Subject subject = finding.subject();
+        FindingSubject subject = finding.subject();
         if (subject == null) {
             return entry.put("hidden", true).put("count", count);
         }

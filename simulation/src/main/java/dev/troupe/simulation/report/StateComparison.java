@@ -18,11 +18,11 @@ import java.util.Set;
  *
  * @param changed the objects that the input has created or changed
  */
-public record Comparison(CopyState before, CopyState after, Set<ResourceKey> changed, Workloads workloads) {
+public record StateComparison(CopyState before, CopyState after, Set<ResourceKey> changed, Workloads workloads) {
 
     /** Adds all that differs. */
-    public void addTo(Report report, Incidents incidents) {
-        new PodChanges(this).addTo(report, incidents);
+    public void addTo(PlanReporter report, Incidents incidents) {
+        new PlannedPodChanges(this).addTo(report, incidents);
         addPodsThatDoNotRun(report);
         Rollouts.addTo(report, this);
         after.of(Resources.SERVICES).forEach(service -> addService(report, service, incidents));
@@ -35,7 +35,7 @@ public record Comparison(CopyState before, CopyState after, Set<ResourceKey> cha
     }
 
     /** Adds the pods that are refused, find no node, or cannot start. */
-    public void addPodsThatDoNotRun(Report report) {
+    public void addPodsThatDoNotRun(PlanReporter report) {
         after.refusals().forEach((key, message) -> {
             StoredObject owner = after.objects().get(key);
             if (owner != null && (!before.refusals().containsKey(key) || isTouched(owner))) {
@@ -67,7 +67,7 @@ public record Comparison(CopyState before, CopyState after, Set<ResourceKey> cha
         return ResourceKey.clusterScoped(Resources.NODES, pod.header().nodeName());
     }
 
-    private void addPending(Report report, StoredObject pod) {
+    private void addPending(PlanReporter report, StoredObject pod) {
         ConditionView scheduled = pod.asPod().status().condition("PodScheduled");
         if (scheduled.reason().equals("Unschedulable")) {
             report.addPod(FindingType.NO_NODE, workloads.of(pod), scheduled.message());
@@ -84,7 +84,7 @@ public record Comparison(CopyState before, CopyState after, Set<ResourceKey> cha
         return workloads.chain(object).stream().anyMatch(each -> changed.contains(each.key()));
     }
 
-    private void addService(Report report, StoredObject service, Incidents incidents) {
+    private void addService(PlanReporter report, StoredObject service, Incidents incidents) {
         ResourceKey key = service.key();
         ResourceKey endpoints = new ResourceKey(Resources.ENDPOINTS, key.namespace(), key.name());
         JsonNode spec = service.view().path("spec");

@@ -8,9 +8,10 @@ import dev.troupe.protocol.object.StoredObject;
  *
  * @param namespace empty if its kind has none
  */
-public record Subject(String kind, String namespace, String name) {
-    public static Subject of(StoredObject object) {
-        return new Subject(object.kind(), object.key().namespace(), object.key().name());
+public record FindingSubject(String kind, String namespace, String name) {
+    public static FindingSubject of(StoredObject object) {
+        return new FindingSubject(
+                object.kind(), object.key().namespace(), object.key().name());
     }
 
     void putInto(ObjectNode entry) {

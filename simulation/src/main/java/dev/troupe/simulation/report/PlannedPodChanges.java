@@ -19,23 +19,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The pods that start and stop, by workload. One that stops and one that starts in its place are a restart. */
-final class PodChanges {
-    private final Comparison comparison;
+final class PlannedPodChanges {
+    private final StateComparison comparison;
     private final Workloads workloads;
     private final Map<Group, Pods> groups = new LinkedHashMap<>();
 
     /** @param uid tells hidden workloads apart; empty for others */
-    private record Group(@Nullable Subject subject, String uid) {}
+    private record Group(@Nullable FindingSubject subject, String uid) {}
 
     /** @param restarted pods that stay, and get other images */
     private record Pods(List<StoredObject> started, List<StoredObject> stopped, List<StoredObject> restarted) {}
 
-    PodChanges(Comparison comparison) {
+    PlannedPodChanges(StateComparison comparison) {
         this.comparison = comparison;
         this.workloads = comparison.workloads();
     }
 
-    void addTo(Report report, Incidents incidents) {
+    void addTo(PlanReporter report, Incidents incidents) {
         Map<String, StoredObject> before = running(comparison.before());
         Map<String, StoredObject> after = running(comparison.after());
         before.forEach((uid, pod) -> {
@@ -73,7 +73,7 @@ final class PodChanges {
     }
 
     private Pods podsOf(StoredObject pod) {
-        Subject subject = workloads.of(pod);
+        FindingSubject subject = workloads.of(pod);
         Group group = new Group(
                 subject,
                 subject == null ? workloads.chain(pod).getLast().header().uid() : "");
@@ -81,13 +81,13 @@ final class PodChanges {
     }
 
     /** @param preemptor the uid of the pod that has taken its place; null if none has */
-    private void addStop(Report report, StoredObject pod, @Nullable String preemptor) {
-        Subject subject = workloads.of(pod);
+    private void addStop(PlanReporter report, StoredObject pod, @Nullable String preemptor) {
+        FindingSubject subject = workloads.of(pod);
         if (preemptor != null) {
             String by = workloads
                     .find(preemptor)
                     .map(workloads::of)
-                    .map(Subject::toString)
+                    .map(FindingSubject::toString)
                     .orElse("a pod");
             report.addPod(FindingType.PREEMPTED, subject, "makes room for " + by + ", which has a higher priority");
         }
@@ -99,7 +99,7 @@ final class PodChanges {
         }
     }
 
-    private void addWorkload(Report report, Group group, Pods pods) {
+    private void addWorkload(PlanReporter report, Group group, Pods pods) {
         int replaced = Math.min(pods.started().size(), pods.stopped().size());
         ObjectNode entry = report.workload(
                 group.subject(),
