@@ -33,7 +33,7 @@ public final class BlameCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "The object's namespace (default: default).")
+            description = "The object's namespace (default: that of the context).")
     private @Nullable String namespace;
 
     @Option(names = "--at", paramLabel = "MOMENT", description = "The object as it was then (default: now).")
@@ -49,7 +49,7 @@ public final class BlameCommand implements Callable<Integer> {
         }
         HistoryQuery query = new HistoryQuery()
                 .text("object", object)
-                .text("namespace", namespace)
+                .text("namespace", cluster.namespace(namespace))
                 .moment("at", at, "revision");
         List<JsonNode> lines = new ArrayList<>();
         JsonNode head;

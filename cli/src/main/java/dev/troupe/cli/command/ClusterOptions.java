@@ -56,6 +56,13 @@ public final class ClusterOptions {
                 .or(() -> where.isGiven() ? Optional.of(where.directory().kubeconfig()) : Optional.empty());
     }
 
+    /** The namespace that the user has given, or else that of the kubeconfig's context, as kubectl takes it. */
+    String namespace(@Nullable String given) throws IOException {
+        return given == null || given.isEmpty()
+                ? search(new LayoutOptions().layout()).find().context().namespace()
+                : given;
+    }
+
     /** The directory that {@code --dir} names, or the default one. */
     ClusterDirectory directory() {
         return where.directory();

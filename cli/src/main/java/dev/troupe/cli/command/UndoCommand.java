@@ -48,7 +48,8 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "The object's namespace (default: default). Without an object, all objects in it.")
+            description =
+                    "The object's namespace (default: that of the context). Without an object, all objects in it.")
     private @Nullable String namespace;
 
     @Option(names = "--to", paramLabel = "MOMENT", description = "Undoes everybody's changes after this moment.")
@@ -117,10 +118,11 @@ public final class UndoCommand implements Callable<Integer> {
         }
     }
 
-    private UndoRequest request() {
+    private UndoRequest request() throws IOException {
+        String named = given("--namespace", namespace);
         return new UndoRequest(
                 object,
-                given("--namespace", namespace),
+                object.isEmpty() ? named : cluster.namespace(named),
                 given("--user", user),
                 to == null ? null : Moment.parse(to),
                 since == null ? null : Moment.parse(since),

@@ -33,8 +33,8 @@ public final class WhyCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "The object's namespace (default: default).")
-    private String namespace = "default";
+            description = "The object's namespace (default: that of the context).")
+    private @Nullable String namespace;
 
     @Option(
             names = "--at",
@@ -50,7 +50,7 @@ public final class WhyCommand implements Callable<Integer> {
         if (!format.isEmpty() && !format.equals("json")) {
             throw new IllegalArgumentException("unknown format \"" + format + "\": use -o json, or omit it");
         }
-        Map<String, String> query = new HashMap<>(Map.of("object", object, "namespace", namespace));
+        Map<String, String> query = new HashMap<>(Map.of("object", object, "namespace", cluster.namespace(namespace)));
         Moment moment = at == null ? null : Moment.parse(at);
         if (moment != null) {
             query.put("at", moment.value());

@@ -20,7 +20,7 @@ record PageCommand(String line, String shown) {
     private static final String OMITTED = "…";
 
     private static final Pattern READS =
-            Pattern.compile("(kubectl (get|exec|logs|events|auth)|curl|\\./troupe (history|diff)) ");
+            Pattern.compile("(kubectl (get|exec|logs|events|auth)|curl|\\./troupe (history|diff|why)) ");
 
     /** What differs from run to run. */
     private static final Pattern VARYING = Pattern.compile(String.join(
@@ -28,6 +28,7 @@ record PageCommand(String line, String shown) {
             "(?<!\\S)\\d+(?= \\d{4}-)", // a revision before a time
             "(?<=revision )\\d+",
             "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z",
+            "(?<!\\S)\\d\\d:\\d\\d:\\d\\d(?!\\S)", // a time of day
             "(?<![^ \n(])(\\d+m)?\\d+[sm](?![^ \n)])", // an age
             "(?<=\\w)-[b-z2-9]{6,10}-[b-z2-9]{5}\\b")); // the end of the name of a Deployment's pod
 
