@@ -166,13 +166,7 @@ class ITUndo {
                         "{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: {selector: {app: web}, ports: [{port: 80}]}}")
                 .at("/spec/clusterIP")
                 .asText();
-        admin.apply("test", """
-            {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: freeze},
-             spec: {matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]},
-                    validations: [{expression: "request.namespace != 'shop'", message: frozen}]}}""");
-        admin.apply(
-                "test",
-                "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: freeze}, spec: {policyName: freeze, validationActions: [Deny]}}");
+        refuse("freeze", "CREATE", "deployments", "request.namespace == 'shop'");
         bob.api.delete(UndoCluster.path("Namespace", "", "shop")).send().orThrow("shop");
 
         assertThat(ends(1, admin.undo("ns/shop --yes")))
@@ -195,6 +189,52 @@ class ITUndo {
         assertThat(field("Namespace", "", "shop", "/metadata/annotations/troupe.dev~1undoing"))
                 .isEmpty();
         assertThat(admin.tryApply("helm", WEB.formatted("shop", "web:2")).ok()).isTrue();
+    }
+
+    @Test
+    void finishesADeletionAndAReplacementThatWereRefusedHalfWay() throws IOException {
+        admin.namespace("replaced");
+        admin.apply("test", MAP.formatted("c", "replaced", "a: old"));
+        long since = cluster.now() + 1;
+        alice.patch("ConfigMap", "replaced", "c", "{immutable: true, data: {a: new}}");
+        alice.namespace("guarded");
+        alice.apply("test", MAP.formatted("c", "guarded", ""));
+        String command = "--yes --user alice --since " + since;
+        refuse(
+                "guard",
+                "CREATE, DELETE",
+                "configmaps",
+                "request.name == 'c' && (request.operation == 'DELETE' ? request.namespace == 'guarded'"
+                        + " : request.namespace == 'replaced' && !(has(request.dryRun) && request.dryRun))");
+        awaitGuard(true);
+
+        assertThat(ends(1, admin.undo(command)))
+                .contains(
+                        "Refused: configmaps/replaced/c: it was deleted, but not created again",
+                        "Refused: namespaces/guarded: it is not deleted, because it would take configmaps/guarded/c");
+        assertThat(field("Namespace", "", "guarded", "/metadata/deletionTimestamp"))
+                .isEmpty();
+        admin.delete("ValidatingAdmissionPolicyBinding", "", "guard");
+        awaitGuard(false);
+        assertThat(ends(0, admin.undo(command))).contains("Undone: 3 of 3.");
+        assertThat(field("ConfigMap", "replaced", "c", "/data/a")).isEqualTo("old");
+    }
+
+    private static void awaitGuard(boolean refuses) {
+        String path = UndoCluster.path("ConfigMap", "guarded", "c") + "?dryRun=All";
+        await().atMost(UndoCluster.TIMEOUT)
+                .until(() -> admin.api.delete(path).send().ok() != refuses);
+    }
+
+    private static void refuse(String name, String operation, String resource, String condition) throws IOException {
+        admin.apply("test", """
+            {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: %s},
+             spec: {matchConstraints: {resourceRules: [{apiGroups: ['*'], apiVersions: [v1], operations: [%s], resources: [%s]}]},
+                    validations: [{expression: "!(%s)", message: frozen}]}}""".formatted(name, operation, resource, condition));
+        admin.apply(
+                "test",
+                "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: %1$s}, spec: {policyName: %1$s, validationActions: [Deny]}}"
+                        .formatted(name));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.troupe.cli.undo.plan.Derivation;
 import dev.troupe.cli.undo.plan.Hazards;
 import dev.troupe.cli.undo.plan.Note;
 import dev.troupe.cli.undo.plan.Step;
+import dev.troupe.cli.undo.plan.StepDependencies;
 import dev.troupe.cli.undo.plan.UndoPlan;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,6 +38,9 @@ final class Rehearsal {
     private final List<Note> notes;
     private final Set<ResourceKey> created;
 
+    /** Claims whose volumes only somebody else can return, and the steps that need them. */
+    private final List<Step> heldBack = new ArrayList<>();
+
     Rehearsal(UndoApi api, FormerVolumes volumes, Duration timeout, UndoPlan plan) {
         this.api = api;
         this.volumes = volumes;
@@ -53,7 +57,17 @@ final class Rehearsal {
     UndoPlan run() throws IOException {
         List<Step> steps = new ArrayList<>();
         for (Step step : plan.steps()) {
-            (step.action() == Action.CREATE ? creation(step) : change(step)).ifPresent(steps::add);
+            Optional<Step> needed = heldBack.stream()
+                    .filter(other -> StepDependencies.needs(step, other))
+                    .findFirst();
+            if (needed.isPresent()) {
+                heldBack.add(step);
+                notes.add(Note.lost(
+                        step.key(),
+                        "it is held back, because it needs " + needed.get().key()));
+            } else {
+                (step.action() == Action.CREATE ? creation(step) : change(step)).ifPresent(steps::add);
+            }
         }
         return new UndoPlan(steps, notes);
     }
@@ -79,6 +93,7 @@ final class Rehearsal {
             }
         }
         if (key.resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS) && !volumes.find(step, notes::add)) {
+            heldBack.add(step);
             return Optional.empty();
         }
         boolean ready = Derivation.containersOf(key).stream().noneMatch(created::contains);

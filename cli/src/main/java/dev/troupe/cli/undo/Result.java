@@ -1,5 +1,6 @@
 package dev.troupe.cli.undo;
 
+import dev.troupe.api.ResourceKey;
 import dev.troupe.pki.client.RestResponse;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,10 @@ record Result(Type type, String message) {
 
     static Result conflict(String what) {
         return new Result(Type.CONFLICT, "it was " + what + " since the plan was made");
+    }
+
+    static Result wouldTake(Type type, ResourceKey other) {
+        return new Result(type, "it is not deleted, because it would take " + other + " with it");
     }
 
     static Result refused(String reason) {

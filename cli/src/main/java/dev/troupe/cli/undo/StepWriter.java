@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out steps through the ordinary API. Each write has the object's version as a precondition. If a controller was faster,
@@ -148,9 +149,14 @@ final class StepWriter {
 
     /** Tries the creation first, so that nothing is deleted that may not come back. The old object still has its addresses then. */
     private Result replace(Step step, boolean addresses) throws IOException {
-        Result result = new StepWriter(api, volumes, timeout, true).create(step, false, Map.of());
-        result = result.isDone() ? delete(step) : result;
+        StepWriter trial = new StepWriter(api, volumes, timeout, true);
+        Result result = trial.create(step, false, Map.of());
+        result = result.isDone() ? trial.delete(step) : result;
         if (!result.isDone() || dryRun) {
+            return result;
+        }
+        result = deleteMarked(step);
+        if (!result.isDone()) {
             return result;
         }
         result = api.waitUntilGone(step, timeout)
@@ -159,6 +165,29 @@ final class StepWriter {
         return result.type() == Result.Type.REFUSED
                 ? Result.refused("it was deleted, but not created again: " + result.message())
                 : result;
+    }
+
+    /** The mark stays in the history, and tells a later run that this deletion is only the first half of a step. */
+    private Result deleteMarked(Step step) throws IOException {
+        Result marked = mark(step, DeclaredState.REPLACEMENT);
+        if (!marked.isDone()) {
+            return marked;
+        }
+        Result result = delete(step);
+        if (result.isDone()) {
+            return result;
+        }
+        Result unmarked = mark(step, null);
+        return unmarked.isDone() ? result : Result.refused(result.message() + "; " + unmarked.message());
+    }
+
+    private Result mark(Step step, @Nullable String value) throws IOException {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").putObject("annotations").put(DeclaredState.UNFINISHED, value);
+        RestResponse answer = api.patch(step.apiVersion(), step.key(), patch, false);
+        return answer.ok() || answer.missing()
+                ? Result.done("")
+                : Result.refused("cannot write the annotation " + DeclaredState.UNFINISHED + ": " + answer.message());
     }
 
     /** A second write, because the server gives each field that a write changes to the manager of that write. */

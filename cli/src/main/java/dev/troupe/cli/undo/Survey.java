@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.cli.history.Moment;
+import dev.troupe.cli.undo.plan.StatefulClaims;
 import dev.troupe.cli.undo.plan.Timeline;
 import dev.troupe.cli.undo.plan.UndoPlan;
 import dev.troupe.cli.undo.plan.UndoSelection;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,13 +67,23 @@ record Survey(Map<ResourceKey, Timeline> timelines, UndoSelection selection, Str
         return around(api, timeline, selection, own.number("head"));
     }
 
-    /** Adds the objects that the creation or deletion of this one concerns. */
+    /** @param namespace empty for all objects */
+    static Collection<Timeline> changesAfter(UndoApi api, long revision, String namespace) throws IOException {
+        return versions(api, Map.of("namespace", namespace, "after", Long.toString(revision)))
+                .timelines
+                .values();
+    }
+
+    /** Adds the objects that the creation, deletion or scaling of this one concerns. */
     private static Survey around(UndoApi api, Timeline timeline, UndoSelection selection, long head)
             throws IOException {
         ResourceKey key = timeline.key();
         String namespace = key.resource().equals(Resources.NAMESPACES) ? key.name() : key.namespace();
         Map<ResourceKey, Timeline> timelines = new TreeMap<>();
-        if (selection.after() < head && (selection.object() == null || timeline.changesExistenceIn(selection))) {
+        if (selection.after() < head
+                && (selection.object() == null
+                        || timeline.changesExistenceIn(selection)
+                        || StatefulClaims.mayHaveDeletedClaims(timeline))) {
             timelines.putAll(versions(
                             api, Map.of("namespace", namespace, "since", Long.toString(selection.after() + 1)))
                     .timelines);

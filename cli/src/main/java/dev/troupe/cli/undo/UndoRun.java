@@ -5,12 +5,15 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.cli.undo.plan.Action;
 import dev.troupe.cli.undo.plan.DeclaredState;
-import dev.troupe.cli.undo.plan.Derivation;
 import dev.troupe.cli.undo.plan.Step;
+import dev.troupe.cli.undo.plan.StepDependencies;
+import dev.troupe.cli.undo.plan.Timeline;
 import dev.troupe.cli.undo.plan.UndoPlan;
 import dev.troupe.cli.undo.plan.UndoSelection;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +27,12 @@ final class UndoRun {
     private final StepWriter writer;
     private final UndoPlan plan;
     private final UndoSelection selection;
+    private final long plannedAt;
     private final Duration timeout;
     private final Map<ResourceKey, Result> results;
+
+    /** The changes since the plan, by namespace. */
+    private final Map<String, Collection<Timeline>> later = new HashMap<>();
 
     /** @param results receives the result of each step, as soon as there is one */
     UndoRun(
@@ -33,12 +40,13 @@ final class UndoRun {
             FormerVolumes volumes,
             Duration timeout,
             UndoPlan plan,
-            UndoSelection selection,
+            Survey survey,
             Map<ResourceKey, Result> results) {
         this.api = api;
         this.writer = new StepWriter(api, volumes, timeout, false);
         this.plan = plan;
-        this.selection = selection;
+        this.selection = survey.selection();
+        this.plannedAt = survey.head();
         this.timeout = timeout;
         this.results = results;
     }
@@ -78,15 +86,18 @@ final class UndoRun {
     }
 
     private Result write(Step step) throws IOException {
-        if (step.action() != Action.CREATE) {
-            return writer.write(step, true, Map.of());
+        if (step.action() == Action.DELETE) {
+            return delete(step);
         }
         Optional<Step> needed = plan.steps().stream()
-                .filter(other -> other.action() == Action.CREATE && results.containsKey(other.key()))
-                .filter(other -> result(other).type() == Result.Type.REFUSED && needs(step, other))
+                .filter(other -> results.containsKey(other.key()))
+                .filter(other -> result(other).type() == Result.Type.REFUSED && StepDependencies.needs(step, other))
                 .findFirst();
         if (needed.isPresent()) {
             return Result.refused("it needs " + needed.get().key());
+        }
+        if (step.action() != Action.CREATE) {
+            return writer.write(step, true, Map.of());
         }
         if (!UndoApi.waitUntil(timeout, () -> api.serves(step.apiVersion(), step.key()))) {
             return Result.refused("its kind is not served after " + GoDuration.text(timeout));
@@ -98,17 +109,31 @@ final class UndoRun {
                 step, true, first ? Map.of(DeclaredState.UNFINISHED, Long.toString(selection.upTo())) : Map.of());
     }
 
-    /** A StatefulSet must wait for its claims, or it would create empty ones under their names. */
-    private static boolean needs(Step step, Step other) {
-        ResourceKey key = other.key();
-        boolean claim = step.key().resource().equals(Resources.STATEFUL_SETS)
-                && key.resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS)
-                && key.namespace().equals(step.key().namespace())
-                && key.name().contains('-' + step.key().name() + '-');
-        return claim
-                || Derivation.containersOf(step.key()).contains(key)
-                || step.base().metadata().ownerReferences().stream()
-                        .anyMatch(owner ->
-                                owner.uid().equals(other.base().metadata().uid()));
+    /** Deletes nothing that would take with it what is to stay, or what the user has not seen in the plan. */
+    private Result delete(Step step) throws IOException {
+        Optional<Step> open = plan.steps().stream()
+                .filter(other -> !result(other).isDone() && StepDependencies.takes(step, other))
+                .findFirst();
+        if (open.isPresent()) {
+            return Result.wouldTake(
+                    result(open.get()).type() == Result.Type.CONFLICT ? Result.Type.CONFLICT : Result.Type.REFUSED,
+                    open.get().key());
+        }
+        Optional<ResourceKey> newcomer = StepDependencies.newcomer(step, changesAround(step.key()));
+        return newcomer.isPresent()
+                ? Result.wouldTake(Result.Type.CONFLICT, newcomer.get())
+                : writer.write(step, true, Map.of());
+    }
+
+    /** Read anew for each namespace and definition. Any object may be an owner, so the others share one look. */
+    private Collection<Timeline> changesAround(ResourceKey key) throws IOException {
+        boolean isNamespace = key.resource().equals(Resources.NAMESPACES);
+        String namespace = isNamespace ? key.name() : key.namespace();
+        Collection<Timeline> changes = later.get(namespace);
+        if (changes == null || isNamespace || key.resource().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
+            changes = Survey.changesAfter(api, plannedAt, namespace);
+            later.put(namespace, changes);
+        }
+        return changes;
     }
 }

@@ -118,7 +118,7 @@ public final class UndoSession implements AutoCloseable {
 
     /** @throws IOException if the cluster stops answering; the results tell how far it has come */
     public void write() throws IOException {
-        new UndoRun(api, volumes, request.timeout(), report.plan(), survey.selection(), results).run();
+        new UndoRun(api, volumes, request.timeout(), report.plan(), survey, results).run();
         if (exitCode() != 1) {
             markFinished();
         }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 final class Attribution {
     private final UndoSelection selection;
     private final Map<ResourceKey, Timeline> timelines;
-    private final Map<String, Deletion> deletionsByUid = new HashMap<>();
+    private final Map<String, Change> deletionsByUid = new HashMap<>();
 
-    private record Deletion(Timeline timeline, int index) {}
+    private record Change(Timeline timeline, int index) {}
 
     Attribution(UndoSelection selection, Map<ResourceKey, Timeline> timelines) {
         this.selection = selection;
@@ -25,7 +25,7 @@ final class Attribution {
         for (Timeline timeline : timelines.values()) {
             for (int index = 1; index < timeline.versions().size(); index++) {
                 if (timeline.changesExistence(index) && !timeline.at(index).exists()) {
-                    deletionsByUid.put(timeline.at(index).metadata().uid(), new Deletion(timeline, index));
+                    deletionsByUid.put(timeline.at(index).metadata().uid(), new Change(timeline, index));
                 }
             }
         }
@@ -49,7 +49,9 @@ final class Attribution {
                     selected ? ChangeAuthor.Role.SELECTED : ChangeAuthor.Role.OTHER, change.user(), change.revision());
         }
         Optional<ChangeAuthor> behind = cause(timeline, index).map(cause -> author(cause.timeline(), cause.index()));
-        if (isSelectedLoss(timeline, index, behind.isPresent())) {
+        boolean scaled =
+                StatefulClaims.leavingWith(timeline.key(), change.object()).isPresent();
+        if (isSelectedLoss(timeline, index, behind.isPresent() || scaled)) {
             return new ChangeAuthor(
                     ChangeAuthor.Role.SELECTED,
                     behind.map(ChangeAuthor::user).orElse(change.user()),
@@ -74,8 +76,8 @@ final class Attribution {
                 : timeline.key().equals(selection.object());
     }
 
-    /** The earlier deletion that made a controller delete this object, or take an owner from it. */
-    private Optional<Deletion> cause(Timeline timeline, int index) {
+    /** The earlier deletion or scaling that made a controller delete this object, or take an owner from it. */
+    private Optional<Change> cause(Timeline timeline, int index) {
         ObjectVersion before = timeline.at(index - 1);
         ObjectVersion after = timeline.at(index);
         if (!before.exists()) {
@@ -86,20 +88,36 @@ final class Attribution {
                         .map(OwnerReferenceView::uid)
                         .collect(Collectors.toSet())
                 : Set.of();
-        Stream<Deletion> owners = before.metadata().ownerReferences().stream()
+        Stream<Change> owners = before.metadata().ownerReferences().stream()
                 .filter(owner -> !remaining.contains(owner.uid()) && !(after.exists() && owner.controller()))
                 .flatMap(owner -> Stream.ofNullable(deletionsByUid.get(owner.uid())));
-        Stream<Deletion> containers = after.exists()
+        Stream<Change> containers = after.exists()
                 ? Stream.empty()
                 : Derivation.containersOf(timeline.key()).stream()
                         .flatMap(key -> underWay(key, after.revision()).stream());
-        return Stream.concat(containers, owners)
+        return Stream.concat(Stream.concat(containers, scaling(timeline.key(), after).stream()), owners)
                 .filter(cause -> cause.timeline().at(cause.index()).revision() < after.revision())
                 .findFirst();
     }
 
+    /** The change that took from a StatefulSet the pod with which a claim was deleted. */
+    private Optional<Change> scaling(ResourceKey key, ObjectVersion claim) {
+        Optional<StatefulClaims.Replica> replica = StatefulClaims.leavingWith(key, claim.object());
+        Timeline set = replica.map(pod -> timelines.get(pod.set())).orElse(null);
+        if (claim.exists() || set == null) {
+            return Optional.empty();
+        }
+        return set.changes().reversed().stream()
+                .filter(index -> set.at(index).revision() < claim.revision()
+                        && !set.changesExistence(index)
+                        && replica.orElseThrow().isIn(set.at(index - 1).object())
+                        && !replica.orElseThrow().isIn(set.at(index).object()))
+                .findFirst()
+                .map(index -> new Change(set, index));
+    }
+
     /** The deletion of a name that was the last word on it at a revision. */
-    private Optional<Deletion> underWay(ResourceKey key, long revision) {
+    private Optional<Change> underWay(ResourceKey key, long revision) {
         Timeline timeline = timelines.get(key);
         if (timeline == null) {
             return Optional.empty();

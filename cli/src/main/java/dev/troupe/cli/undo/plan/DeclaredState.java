@@ -14,6 +14,9 @@ public final class DeclaredState {
     /** On an object that an undo has created, until all that it contained is back. The value is the deletion's revision. */
     public static final String UNFINISHED = "troupe.dev/undoing";
 
+    /** The value of {@link #UNFINISHED} on an object that an undo deletes in order to create it again. */
+    public static final String REPLACEMENT = "replacement";
+
     /** On a claim that asks for the kept volume of a deleted one. */
     public static final String RESTORE_VOLUME = "troupe.dev/restore-volume-of";
 

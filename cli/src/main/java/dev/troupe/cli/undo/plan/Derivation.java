@@ -37,11 +37,12 @@ public final class Derivation {
         return key.resource().equals(Resources.SERVICE_ACCOUNTS) && key.name().equals("default");
     }
 
-    /** The owner that creates the object again. A StatefulSet would give its claim an empty volume, so it does not count. */
+    /** The owner that creates the object again. A StatefulSet would give its claim an empty volume, so neither it nor its pod counts. */
     static Optional<OwnerReferenceView> controllerOf(ResourceKey key, JsonNode object) {
         boolean claim = key.resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS);
         return ObjectMetaView.of(object).ownerReferences().stream()
                 .filter(owner -> owner.controller() && !(claim && owner.kind().equals("StatefulSet")))
+                .filter(owner -> !StatefulClaims.isLeavingPod(key, owner))
                 .findFirst();
     }
 

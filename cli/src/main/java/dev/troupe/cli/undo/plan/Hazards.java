@@ -71,11 +71,14 @@ public final class Hazards {
                 deletesClaims(step.base().declared().path("spec"), "whenDeleted")
                         ? "deletes its claims, and the content of their volumes"
                         : "";
-            default -> "";
+            default ->
+                Derivation.isCustom(step.key())
+                        ? "deletes what its operator has made for it, which may include claims and their content"
+                        : "";
         };
     }
 
-    private static boolean deletesClaims(JsonNode spec, String when) {
+    static boolean deletesClaims(JsonNode spec, String when) {
         return Json.text(spec.path("persistentVolumeClaimRetentionPolicy"), when)
                 .equals("Delete");
     }

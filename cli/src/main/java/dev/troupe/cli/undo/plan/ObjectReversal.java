@@ -20,6 +20,14 @@ final class ObjectReversal {
     private final Consumer<Note> notes;
     private final List<Integer> changes;
     private final List<Integer> selected;
+    private final List<Integer> existence;
+
+    /** The last unbroken run of selected creations and deletions. */
+    private final List<Integer> run;
+
+    /** The change before which the object is wanted; 0 if the run is empty. */
+    private final int start;
+
     private final ObjectVersion present;
 
     ObjectReversal(Timeline timeline, List<ChangeAuthor> authors, Consumer<Note> notes) {
@@ -30,6 +38,14 @@ final class ObjectReversal {
         this.changes = timeline.changes();
         this.selected = changes.stream().filter(this::isSelected).toList();
         this.present = timeline.present();
+        this.existence = changes.stream().filter(timeline::changesExistence).toList();
+        this.run = Runs.last(existence, this::isSelected);
+        // The data is in the claim that was deleted first, not in one that a StatefulSet has put in its place.
+        this.start = existence.stream()
+                .filter(this::isSelected)
+                .findFirst()
+                .filter(first -> isClaim() && !timeline.at(first).exists())
+                .orElse(run.isEmpty() ? 0 : run.getFirst());
     }
 
     private boolean isSelected(int change) {
@@ -48,33 +64,48 @@ final class ObjectReversal {
 
     /** Empty if it needs no write, or cannot have one. Only for an object that {@link #isConcerned}. */
     Optional<Step> step() {
-        List<Integer> existence =
-                changes.stream().filter(timeline::changesExistence).toList();
-        List<Integer> run = Runs.last(existence, this::isSelected);
         if (run.isEmpty()) {
-            return present.exists() ? update() : deletedByOthers(existence.getLast());
+            return present.exists() ? update() : deletedLater(existence.getLast());
         }
-        ObjectVersion found = timeline.at(run.getFirst() - 1);
+        ObjectVersion found = timeline.at(start - 1);
         if (!found.exists()) {
-            return present.exists() ? delete(run.getFirst()) : Optional.empty();
+            return present.exists() ? delete(start) : Optional.empty();
         }
         if (present.exists() && isClaim() && hasAnotherVolumeThan(found)) {
             notes.accept(Note.lost(
                     key,
                     "it was deleted and created again, and keeps its new volume; to get the former one,"
-                            + " if that is kept, delete the claim and undo again"));
+                            + " if that is kept, stop what creates the claim, delete it, and run: troupe undo pvc/"
+                            + key.name() + " -n " + key.namespace() + " --to "
+                            + (timeline.at(start).revision() - 1)));
+        }
+        if (!present.exists()) {
+            reportClaimsOfOthers();
         }
         if (present.exists() && isSelected(existence.getLast())) {
             return update();
         }
         // The run may end with a creation, after which somebody else has deleted it.
         if (timeline.at(run.getLast()).exists()) {
-            return present.exists() ? update() : deletedByOthers(existence.getLast());
+            return present.exists() ? update() : deletedLater(existence.getLast());
         }
         return reverse(run.getLast() - 1)
-                .flatMap(wanted -> present.exists()
-                        ? createdByOthers(existence.getLast(), wanted)
-                        : create(run.getFirst(), wanted));
+                .flatMap(wanted ->
+                        present.exists() ? createdByOthers(existence.getLast(), wanted) : create(start, wanted));
+    }
+
+    /** Whether a version belongs to a claim that has had the name only between the selected changes. */
+    private boolean isInterim(int index) {
+        return !run.isEmpty() && index > start && index < run.getFirst();
+    }
+
+    private void reportClaimsOfOthers() {
+        existence.stream()
+                .filter(change -> isInterim(change) && timeline.at(change).exists())
+                .map(authors::get)
+                .filter(author -> author.role() == ChangeAuthor.Role.OTHER)
+                .forEach(author -> notes.accept(Note.conflict(
+                        key, "the first claim of this name comes back, not the one created later by " + author)));
     }
 
     private boolean isClaim() {
@@ -92,7 +123,7 @@ final class ObjectReversal {
     /** The declared state of a version without the selected changes; empty if it is not known. */
     private Optional<ObjectNode> reverse(int last) {
         List<Integer> indexes = IntStream.rangeClosed(selected.getFirst() - 1, last)
-                .filter(index -> timeline.at(index).exists())
+                .filter(index -> timeline.at(index).exists() && !isInterim(index))
                 .boxed()
                 .toList();
         List<ObjectVersion> versions = indexes.stream().map(timeline::at).toList();
@@ -131,7 +162,10 @@ final class ObjectReversal {
                 : Optional.of(step(Action.UPDATE, present, wanted));
     }
 
-    private Optional<Step> deletedByOthers(int deletion) {
+    private Optional<Step> deletedLater(int deletion) {
+        if (timeline.isReplacement(deletion)) {
+            return reverse(deletion - 1).flatMap(wanted -> create(deletion, wanted));
+        }
         ChangeAuthor author = authors.get(deletion);
         if (Derivation.makerOf(key, present.object()).isEmpty()) {
             String message = "it was deleted later by " + author;

@@ -49,7 +49,8 @@ final class StepOrder {
             return known;
         }
         int depth = 0;
-        for (JsonNode reference : step.wanted().at("/metadata/ownerReferences")) {
+        JsonNode object = step.action() == Action.DELETE ? step.base().object() : step.wanted();
+        for (JsonNode reference : object.at("/metadata/ownerReferences")) {
             for (String namespace : List.of(step.key().namespace(), "")) {
                 Step owner = byName.get(name(reference, namespace, Json.text(reference, "name")));
                 depth = owner == null ? depth : Math.max(depth, depth(owner, byName, depths) + 1);

@@ -80,6 +80,18 @@ public record Timeline(ResourceKey key, List<ObjectVersion> versions) {
                 .map(index -> at(index).revision());
     }
 
+    /** Whether an undo has made this deletion in order to create the object again: its user had marked the object so. */
+    boolean isReplacement(int deletion) {
+        return versions.subList(0, deletion).reversed().stream()
+                .takeWhile(version -> version.exists()
+                        && version.metadata()
+                                .annotation(DeclaredState.UNFINISHED)
+                                .equals(DeclaredState.REPLACEMENT))
+                .reduce((later, earlier) -> earlier)
+                .filter(marked -> marked.user().equals(at(deletion).user()))
+                .isPresent();
+    }
+
     /** The revision of a deletion whose undo has created this object again, but has not come to its end. */
     public Optional<Long> unfinishedDeletion() {
         String mark = present().metadata().annotation(DeclaredState.UNFINISHED);

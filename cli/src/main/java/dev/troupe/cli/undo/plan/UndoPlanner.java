@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides what an undo writes. */
 public final class UndoPlanner {
@@ -53,8 +54,19 @@ public final class UndoPlanner {
             }
         }
         keepWhatIsInUse(steps, timelines, notes);
+        for (Step step : steps.values()) {
+            StatefulClaims.lossOf(step, claim -> steps.containsKey(claim) || stays(timelines.get(claim)))
+                    .ifPresent(notes::add);
+        }
         return new UndoPlan(
                 StepOrder.sorted(steps.values().stream().map(Hazards::named).toList()), notes);
+    }
+
+    private static boolean stays(@Nullable Timeline claim) {
+        return claim != null
+                && claim.present().exists()
+                && StatefulClaims.leavingWith(claim.key(), claim.present().object())
+                        .isEmpty();
     }
 
     /** Of a derived object, only people's edits of the one that exists now are undone. */

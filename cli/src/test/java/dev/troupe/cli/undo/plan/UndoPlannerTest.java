@@ -19,6 +19,12 @@ class UndoPlannerTest {
             UserInfo.controller("horizontal-pod-autoscaler").user();
     private static final String COLLECTOR =
             UserInfo.controller("generic-garbage-collector").user();
+    private static final String SETS =
+            UserInfo.controller("statefulset-controller").user();
+    private static final String SET = "statefulsets.apps/n/db";
+    private static final String CLAIM = "persistentvolumeclaims/n/data-db-1";
+    private static final String LEAVING =
+            "metadata: {ownerReferences: [{kind: Pod, name: db-1, uid: pod, controller: true}]}, spec: {volumeName: v}";
 
     private final List<JsonNode> lines = new ArrayList<>();
 
@@ -51,6 +57,135 @@ class UndoPlannerTest {
 
     private static String spec(UndoPlan plan) {
         return plan.steps().getFirst().wanted().path("spec").toString().replace("\"", "");
+    }
+
+    private static String set(int replicas) {
+        return "kind: StatefulSet, spec: {replicas: " + replicas + ", volumeClaimTemplates: [{metadata: {name: data}}],"
+                + " persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}}";
+    }
+
+    private void scaleDown(String user) throws IOException {
+        row("", "", SET, set(2));
+        row("", "", CLAIM, "spec: {volumeName: v}");
+        row(user, "UPDATED", SET, set(1));
+        row(SETS, "UPDATED", CLAIM, LEAVING);
+    }
+
+    @Test
+    void deletesWhatIsContainedOrOwnedFirstAndKnowsWhatADeletionTakes() throws IOException {
+        row("alice", "CREATED", "namespaces//n", "kind: Namespace");
+        row("alice", "CREATED", "deployments.apps/n/web", "kind: Deployment");
+        row("alice", "CREATED", CLAIM, "metadata: {ownerReferences: [{kind: Deployment, name: web, uid: web}]}");
+        List<Step> steps = undo("alice").steps();
+        assertThat(steps).extracting(step -> step.key().name()).containsExactly("data-db-1", "web", "n");
+        for (int deletion = 0; deletion < steps.size(); deletion++) {
+            Step step = steps.get(deletion);
+            assertThat(steps.stream().filter(other -> StepDependencies.takes(step, other)))
+                    .containsExactlyElementsOf(steps.subList(0, deletion));
+        }
+    }
+
+    @Test
+    void findsWhatPeopleHavePutIntoANamespaceSinceThePlan() throws IOException {
+        row("alice", "CREATED", "namespaces//n", "");
+        Step deletion = undo("alice").steps().getFirst();
+        lines.clear();
+        row("bob", "CREATED", "configmaps/other/c", "");
+        row("bob", "CREATED", "configmaps/n/brief", "");
+        row("bob", "DELETED", "configmaps/n/brief", "");
+        row(SETS, "CREATED", CLAIM, "");
+        assertThat(StepDependencies.newcomer(deletion, Timeline.of(lines).values()))
+                .isEmpty();
+        row("bob", "CREATED", "configmaps/n/c", "");
+        assertThat(StepDependencies.newcomer(deletion, Timeline.of(lines).values()))
+                .contains(ResourceKey.parse("configmaps/n/c"));
+    }
+
+    @Test
+    void bringsBackTheClaimsOfAScaleDownBeforeTheReplicas() throws IOException {
+        scaleDown("alice");
+        assertThat(undo("alice").notes()).extracting(Note::type).containsExactly(Note.Type.LOST);
+        row(COLLECTOR, "DELETED", CLAIM, LEAVING);
+        UndoPlan plan =
+                UndoPlanner.plan(Timeline.of(lines), new UndoSelection(2, 3, "", ResourceKey.parse(SET)), List.of());
+        assertThat(plan.steps()).extracting(Step::action).containsExactly(Action.CREATE, Action.UPDATE);
+        assertThat(plan.steps().getFirst().wanted().path("metadata").has("ownerReferences"))
+                .isFalse();
+        assertThat(StepDependencies.needs(plan.steps().getLast(), plan.steps().getFirst()))
+                .isTrue();
+        assertThat(plan.notes()).isEmpty();
+        assertThat(undo("bob").steps()).isEmpty();
+    }
+
+    @Test
+    void leavesTheClaimsOfAnAutoscalerAndOfEphemeralVolumes() throws IOException {
+        scaleDown(AUTOSCALER);
+        row(COLLECTOR, "DELETED", CLAIM, LEAVING);
+        row("", "", "persistentvolumeclaims/n/db-1-scratch", LEAVING);
+        row(COLLECTOR, "DELETED", "persistentvolumeclaims/n/db-1-scratch", LEAVING);
+        assertThat(undo("").steps()).isEmpty();
+        lines.removeIf(line -> Json.text(line, "name").equals("db")); // as the server does, if no person has changed it
+        assertThat(undo("").steps()).isEmpty();
+    }
+
+    @Test
+    void aStatefulSetNeedsItsOwnClaimsAndTheyDoNotNeedIt() throws IOException {
+        String owned = "metadata: {ownerReferences: [{kind: StatefulSet, name: db, uid: db, controller: true}]}";
+        for (String type : List.of("", "DELETED")) {
+            String user = type.isEmpty() ? "" : "alice";
+            row(user, type, CLAIM, owned);
+            row(user, type, "persistentvolumeclaims/n/data-other-db-1", "");
+            row(user, type, SET, set(2));
+        }
+        List<Step> steps = undo("alice").steps();
+        assertThat(steps.stream().filter(other -> StepDependencies.needs(steps.getLast(), other)))
+                .extracting(step -> step.key().name())
+                .containsExactly("data-db-1");
+        assertThat(StepDependencies.needs(steps.getFirst(), steps.getLast())).isFalse();
+    }
+
+    @Test
+    void bringsBackTheFirstClaimAndNotItsEmptySuccessor() throws IOException {
+        String first = "spec: {volumeName: full, size: 9}";
+        String second = "metadata: {uid: second}, spec: {volumeName: empty, size: 1}";
+        row("", "", CLAIM, first);
+        row("alice", "DELETED", CLAIM, first);
+        row(SETS, "CREATED", CLAIM, second);
+        assertThat(undo("").notes().getFirst().message()).endsWith("troupe undo pvc/data-db-1 -n n --to 1");
+        row("alice", "DELETED", CLAIM, second);
+        assertThat(undo("").steps())
+                .extracting(step -> step.base().object().at("/spec/volumeName").asText())
+                .containsExactly("full");
+        assertThat(spec(undo(""))).isEqualTo("{size:9}");
+        row("alice", "CREATED", CLAIM, "metadata: {uid: third}, " + first);
+        assertThat(undo("")).isEqualTo(new UndoPlan(List.of(), List.of()));
+    }
+
+    @Test
+    void finishesAnInterruptedReplacementButRespectsOtherDeletions() throws IOException {
+        String web = "deployments.apps/n/web";
+        String marked = "metadata: {annotations: {troupe.dev/undoing: replacement}}, spec: {selector: b}";
+        deployment("selector: a", "alice", "selector: b");
+        row("bob", "UPDATED", web, marked);
+        row("carol", "DELETED", web, marked);
+        assertThat(undo("alice").steps()).isEmpty();
+        assertThat(undo("alice").notes()).extracting(Note::type).containsExactly(Note.Type.CONFLICT);
+        lines.removeLast();
+        row("bob", "DELETED", web, marked);
+        assertThat(undo("alice").steps()).extracting(Step::action).containsExactly(Action.CREATE);
+        assertThat(undo("alice").steps().getFirst().wanted())
+                .isEqualTo(Json.read("{\"metadata\":{\"name\":\"web\"},\"spec\":{\"selector\":\"a\"}}"));
+        row("bob", "CREATED", web, "metadata: {uid: second}, spec: {selector: a}");
+        assertThat(undo("alice")).isEqualTo(new UndoPlan(List.of(), List.of()));
+    }
+
+    @Test
+    void warnsOfDeletingTheObjectOfAnOperator() throws IOException {
+        row("alice", "CREATED", "databases.example.com/n/db", "");
+        assertThat(undo("").steps().getFirst().warnings())
+                .singleElement()
+                .asString()
+                .contains("claims");
     }
 
     @Test
