@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 final class Attribution {
     private final UndoSelection selection;
     private final Map<ResourceKey, Timeline> timelines;
-    private final Map<String, Change> deletionsByUid = new HashMap<>();
+    private final Map<String, CausingChange> deletionsByUid = new HashMap<>();
 
-    private record Change(Timeline timeline, int index) {}
+    private record CausingChange(Timeline timeline, int index) {}
 
     Attribution(UndoSelection selection, Map<ResourceKey, Timeline> timelines) {
         this.selection = selection;
@@ -25,7 +25,7 @@ final class Attribution {
         for (Timeline timeline : timelines.values()) {
             for (int index = 1; index < timeline.versions().size(); index++) {
                 if (timeline.changesExistence(index) && !timeline.at(index).exists()) {
-                    deletionsByUid.put(timeline.at(index).metadata().uid(), new Change(timeline, index));
+                    deletionsByUid.put(timeline.at(index).metadata().uid(), new CausingChange(timeline, index));
                 }
             }
         }
@@ -77,7 +77,7 @@ final class Attribution {
     }
 
     /** The earlier deletion or scaling that made a controller delete this object, or take an owner from it. */
-    private Optional<Change> cause(Timeline timeline, int index) {
+    private Optional<CausingChange> cause(Timeline timeline, int index) {
         ObjectVersion before = timeline.at(index - 1);
         ObjectVersion after = timeline.at(index);
         if (!before.exists()) {
@@ -88,10 +88,10 @@ final class Attribution {
                         .map(OwnerReferenceView::uid)
                         .collect(Collectors.toSet())
                 : Set.of();
-        Stream<Change> owners = before.metadata().ownerReferences().stream()
+        Stream<CausingChange> owners = before.metadata().ownerReferences().stream()
                 .filter(owner -> !remaining.contains(owner.uid()) && !(after.exists() && owner.controller()))
                 .flatMap(owner -> Stream.ofNullable(deletionsByUid.get(owner.uid())));
-        Stream<Change> containers = after.exists()
+        Stream<CausingChange> containers = after.exists()
                 ? Stream.empty()
                 : Derivation.containersOf(timeline.key()).stream()
                         .flatMap(key -> underWay(key, after.revision()).stream());
@@ -101,7 +101,7 @@ final class Attribution {
     }
 
     /** The change that took from a StatefulSet the pod with which a claim was deleted. */
-    private Optional<Change> scaling(ResourceKey key, ObjectVersion claim) {
+    private Optional<CausingChange> scaling(ResourceKey key, ObjectVersion claim) {
         Optional<StatefulClaims.Replica> replica = StatefulClaims.leavingWith(key, claim.object());
         Timeline set = replica.map(pod -> timelines.get(pod.set())).orElse(null);
         if (claim.exists() || set == null) {
@@ -113,11 +113,11 @@ final class Attribution {
                         && replica.orElseThrow().isIn(set.at(index - 1).object())
                         && !replica.orElseThrow().isIn(set.at(index).object()))
                 .findFirst()
-                .map(index -> new Change(set, index));
+                .map(index -> new CausingChange(set, index));
     }
 
     /** The deletion of a name that was the last word on it at a revision. */
-    private Optional<Change> underWay(ResourceKey key, long revision) {
+    private Optional<CausingChange> underWay(ResourceKey key, long revision) {
         Timeline timeline = timelines.get(key);
         if (timeline == null) {
             return Optional.empty();
