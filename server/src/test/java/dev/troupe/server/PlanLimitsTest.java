@@ -85,6 +85,8 @@ class PlanLimitsTest {
     @Test
     void badRequestsAreRefused() {
         Planner planner = cluster.planner(CopyLimits.USUAL);
+        assertThat(refusal(planner, "{\"objects\":[" + "{},".repeat(1_000_000) + "{}]}", ADMIN))
+                .matches("413 .* names and values");
         for (String request :
                 List.of("", "{", "[]", "{}", "{\"object\":[]}", "{\"objects\":[{}]}", "{\"drain\":\"node-1\"}")) {
             assertThat(refusal(planner, request, ADMIN)).as(request).startsWith("400 ");

@@ -1,9 +1,11 @@
 package dev.troupe.simulation;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
@@ -20,12 +22,28 @@ record PlanRequest(
     private static final int MOST_OBJECTS = 2_000;
     private static final Set<String> FIELDS = Set.of("objects", "namespace", "fieldManager", "drain", "lose");
 
+    /** A parsed value needs up to a hundred bytes, however short its text is. */
+    private static final long MOST_TOKENS =
+            Math.min(2_000_000, Runtime.getRuntime().maxMemory() / 256);
+
+    private static void requireFewTokens(byte[] body) throws IOException {
+        try (JsonParser parser = Json.mapper().createParser(body)) {
+            for (long tokens = 0; parser.nextToken() != null; tokens++) {
+                if (tokens > MOST_TOKENS) {
+                    throw ApiException.tooLarge(
+                            "a plan on this node takes at most " + MOST_TOKENS + " names and values");
+                }
+            }
+        }
+    }
+
     /** @throws ApiException 400, or 413 */
     static PlanRequest parse(byte[] body) {
         JsonNode request;
         try {
+            requireFewTokens(body);
             request = Json.read(body);
-        } catch (UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw ApiException.badRequest("the request is not JSON"); // the cause may quote a Secret
         }
         request.fieldNames().forEachRemaining(field -> {

@@ -15,9 +15,12 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.object.UserInfo;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,13 @@ import org.jspecify.annotations.Nullable;
 public final class BlameRoute implements HistoryRoute {
     private static final int NOT_FOUND = 404;
 
+    /** A response keeps its object's lines in memory until a slow client has read them. */
+    private static final int MOST_AT_ONCE = 4;
+
+    private static final int WAIT_SECONDS = 15;
+
     private final HistoryParts parts;
+    private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
     public BlameRoute(HistoryParts parts) {
         this.parts = parts;
@@ -33,7 +42,25 @@ public final class BlameRoute implements HistoryRoute {
 
     @Override
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
-        parts.lines(requestContext, out -> answer(requestContext.query(), caller, out));
+        parts.lines(requestContext, out -> {
+            takePlace();
+            try {
+                answer(requestContext.query(), caller, out);
+            } finally {
+                places.release();
+            }
+        });
+    }
+
+    private void takePlace() throws InterruptedIOException {
+        try {
+            if (!places.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw ApiException.tooManyRequests("only " + MOST_AT_ONCE + " clients can blame at the same time", 1);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the server stops");
+        }
     }
 
     private void answer(Query query, UserInfo caller, OutputStream out) {

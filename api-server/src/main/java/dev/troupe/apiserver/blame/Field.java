@@ -2,12 +2,14 @@ package dev.troupe.apiserver.blame;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.JsonEquality;
 import dev.troupe.api.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,9 @@ final class Field {
         TEXT,
         VALUE
     }
+
+    /** They need about ten megabytes. */
+    private static final int MOST_FIELDS = 50_000;
 
     private final String name;
     private final JsonNode value;
@@ -43,8 +48,16 @@ final class Field {
     /**
      * @param name its key in a map; else what identifies it in a list
      * @param splitsTexts whether each line of a string has its own author
+     * @throws ApiException 413 if it has too many parts
      */
     Field(String name, JsonNode value, @Nullable Schema schema, boolean splitsTexts) {
+        this(name, value, schema, splitsTexts, new AtomicInteger());
+    }
+
+    private Field(String name, JsonNode value, @Nullable Schema schema, boolean splitsTexts, AtomicInteger count) {
+        if (count.incrementAndGet() > MOST_FIELDS) {
+            throw ApiException.tooLarge("the object has more than " + MOST_FIELDS + " lines; use troupe history");
+        }
         this.name = name;
         this.value = value;
         this.seen = value;
@@ -52,7 +65,7 @@ final class Field {
         this.shape = shape(value, splitsTexts);
         if (shape == Shape.MAP) {
             for (Map.Entry<String, JsonNode> part : value.properties()) {
-                parts.add(new Field(part.getKey(), part.getValue(), schemaOf(part.getKey()), splitsTexts));
+                parts.add(new Field(part.getKey(), part.getValue(), schemaOf(part.getKey()), splitsTexts, count));
             }
         } else if (shape != Shape.VALUE) {
             JsonNode elements = elements(value);
@@ -62,7 +75,8 @@ final class Field {
                         keys.isEmpty() ? Integer.toString(parts.size()) : ListMatch.name(element, keys),
                         element,
                         schema == null ? null : schema.items(),
-                        splitsTexts);
+                        splitsTexts,
+                        count);
                 part.place = parts.size();
                 parts.add(part);
             }

@@ -43,7 +43,8 @@ final class TrialRun {
     private static final int MOST_LISTED = 1_000;
 
     private static final int MOST_REASONS = 10;
-    private static final long MOST_KEPT_BYTES = 128L * 1024 * 1024;
+    private static final long MOST_KEPT_BYTES =
+            Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 10);
 
     private final HistoryParts parts;
     private final Query query;
@@ -136,7 +137,8 @@ final class TrialRun {
             keptBytes += (exists ? object.body().length : 0) - (old == null ? 0 : old.body().length);
         }
         if (keptBytes > MOST_KEPT_BYTES) {
-            throw new TrialStopped("the objects that the policy concerns have more than 128 MiB; try one namespace");
+            throw new TrialStopped("the objects that the policy concerns have more than " + (MOST_KEPT_BYTES >> 20)
+                    + " MiB; try one namespace");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.apiserver.blame;
 
 import static dev.troupe.apiserver.WrittenHistory.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -48,6 +49,16 @@ class BlameTest {
                         + (line.has("before") ? "|" + line.path("before").asText() : "")
                         + '\n')
                 .collect(Collectors.joining());
+    }
+
+    @Test
+    void anObjectWithTooManyLinesIsRefused() {
+        past.write(
+                "ann",
+                Resources.CONFIG_MAPS,
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: m, namespace: a}, data: {k: \"%s\"}}"
+                        .formatted("x\\n".repeat(50_000)));
+        assertThatThrownBy(this::blame).hasMessageContaining("more than 50000 lines");
     }
 
     @Test

@@ -204,7 +204,7 @@ final class PastApiTest {
                         "&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true")
                 .map(more -> server.http
                         .sendAsync(
-                                server.request(MAPS + "?watch=true&timeoutSeconds=2" + more)
+                                server.request(MAPS + "?watch=true&timeoutSeconds=8" + more)
                                         .build(),
                                 BodyHandlers.ofString())
                         .thenApply(HttpResponse::body))
@@ -298,7 +298,7 @@ final class PastApiTest {
 
         allow("", "everywhere", rule);
         assertThat(names(Json.read(asBob(MAPS).body()))).containsExactly("a", "b", "c");
-        for (String path : List.of("", "/key", "?watch=true&timeoutSeconds=1")) {
+        for (String path : List.of("", "/key", "?watch=true&timeoutSeconds=8")) {
             assertThat(asBob(AT + "/api/v1/namespaces/shop/secrets" + path).body())
                     .contains("\"key\"")
                     .doesNotContain("T0xE");

@@ -49,6 +49,7 @@ class ITPastStates {
     @Test
     void twoMomentsAreCompared() {
         Api api = workspace.api();
+        workspace.awaitObject("configmaps/kube-root-ca.crt", map -> map.has("data"));
         write(workspace, api, "gone", "1");
         String before = write(workspace, api, "kept", "one");
         write(workspace, api, "kept", "two");

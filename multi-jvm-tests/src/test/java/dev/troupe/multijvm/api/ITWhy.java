@@ -9,11 +9,14 @@ import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.Workspace;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The causes that real controllers and a real node record. */
 @ExtendWith(ClusterExtension.class)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ITWhy {
     private static final String OBJECTS = """
             apiVersion: apps/v1

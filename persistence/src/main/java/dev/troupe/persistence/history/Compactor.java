@@ -66,8 +66,10 @@ final class Compactor {
             if (!lock(connection)) {
                 throw ApiException.tooManyRequests("the journal is being compacted already", RETRY_AFTER_SECONDS);
             }
-            return run(connection, revision);
-        } // closing the connection releases the lock
+            CompactionResult result = run(connection, revision);
+            unlock(connection);
+            return result;
+        } // after a failure, closing the connection releases the lock
     }
 
     /** Waits until no compaction runs, and lets none begin before the caller's transaction ends. */
@@ -95,6 +97,13 @@ final class Compactor {
         try (PreparedStatement statement = connection.prepareStatement("SELECT pg_try_advisory_lock(" + LOCK + ")");
                 ResultSet result = statement.executeQuery()) {
             return result.next() && result.getBoolean(1);
+        }
+    }
+
+    /** Closing a connection releases the lock too, but returns before that. */
+    static void unlock(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT pg_advisory_unlock(" + LOCK + ")");
         }
     }
 

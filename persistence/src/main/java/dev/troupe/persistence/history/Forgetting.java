@@ -102,6 +102,7 @@ public final class Forgetting {
                 rows = Math.min(Parts.next(rows, took), batchRows);
                 LockSupport.parkNanos(took); // leaves half of the time to writers
             }
+            Compactor.unlock(connection);
             return removed;
         }
     }

@@ -84,9 +84,15 @@ class ObjectReplayTest {
     @Test
     void missingRowsAreTold() {
         last = 4;
-        assertThat(created("{}")).containsExactly("its rows before sequence number 5 are missing");
+        assertThat(updated("{}", "{}")).containsExactly("its rows before sequence number 5 are missing");
         last = 7;
         assertThat(updated("{}", "{}")).containsExactly("its rows between sequence numbers 5 and 8 are missing");
+    }
+
+    @Test
+    void aCreationMayBeginAtAnyNumber() {
+        last = 4;
+        assertThat(created("{}")).isEmpty();
     }
 
     @Test

@@ -45,8 +45,9 @@ final class SurvivorDrill {
         CodeInjectionForTesting.put(APPEND_ENTRIES, (_, _, _) -> {
             throw new IllegalStateException("the test lets no follower take entries");
         });
-        CompletableFuture<Void> undecided =
-                node.append(Entries.creation(map("uncommitted"), "x"), 1).toCompletableFuture();
+        // The group has forgotten names, so a new one does not begin with 1.
+        CompletableFuture<Void> undecided = node.append(Entries.creation(map("uncommitted"), "x"), acknowledged + 1)
+                .toCompletableFuture();
         try {
             members.stop(lost.get(1));
         } finally {

@@ -141,6 +141,7 @@ public final class ClusterCopy implements AutoCloseable {
         for (String resource : List.of(Resources.PODS, Resources.PERSISTENT_VOLUME_CLAIMS, Resources.NODES)) {
             feed.subscribe(FeedFilter.of(resource), feed.head(), this::changed);
         }
+        feed.afterEachCommit(this::checkSize);
     }
 
     private void startSingletons() {
@@ -185,7 +186,11 @@ public final class ClusterCopy implements AutoCloseable {
         if (isNewPod && ++newPods > limits.newPods()) {
             loop.fail(ApiException.tooLarge(
                     "the change creates more than " + limits.newPods() + " pods, which is the limit of a plan"));
-        } else if (feed.writtenBytes() > limits.bytes()) {
+        }
+    }
+
+    private void checkSize() {
+        if (feed.writtenBytes() > limits.bytes()) {
             loop.fail(ApiException.tooLarge("the change creates more than " + limits.bytes()
                     + " bytes of objects, which is the limit of a plan on this node"));
         }

@@ -36,6 +36,7 @@ final class CopyFeed implements ChangeFeed {
     private final long origin;
     private long head;
     private long writtenBytes;
+    private Runnable afterCommit = () -> {};
 
     /** Copies all but Events. In a very busy cluster, later resources may be a few revisions newer than the first. */
     CopyFeed(ChangeFeed original, Kinds kinds) {
@@ -66,6 +67,10 @@ final class CopyFeed implements ChangeFeed {
         return writtenBytes;
     }
 
+    synchronized void afterEachCommit(Runnable check) {
+        afterCommit = check;
+    }
+
     /** All objects at this moment. */
     synchronized Map<ResourceKey, StoredObject> all() {
         Map<ResourceKey, StoredObject> all = new TreeMap<>();
@@ -85,6 +90,7 @@ final class CopyFeed implements ChangeFeed {
                 ? objects(key.resource()).remove(key)
                 : objects(key.resource()).put(key, after);
         writtenBytes += size(after) - size(before);
+        afterCommit.run();
         for (Following subscription : subscriptions.getOrDefault(key.resource(), List.of())) {
             subscription.deliver(before, after);
         }

@@ -1,6 +1,7 @@
 package dev.troupe.protocol.log;
 
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.simulation.Planner;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.util.HashMap;
@@ -94,6 +95,10 @@ public final class FailureLog {
     private void warn(String action, Object subject, String cause, @Nullable Throwable stack) {
         String text = cause.length() > MAX_CAUSE_CHARS ? cause.substring(0, MAX_CAUSE_CHARS) + "..." : cause;
         Failure failure = new Failure(action, subject, text);
+        if (Thread.currentThread().getName().equals(Planner.THREAD)) { // no failure of the real cluster
+            write(log.atDebug(), failure, "");
+            return;
+        }
         failures.inc();
         if (processStops || countIfRepeated(failure)) {
             write(log.atDebug(), failure, "");
