@@ -55,7 +55,7 @@ class ITPlan {
 
     @Test
     void whatAPlanSaysHappens(ClusterUnderTest cluster, Workspace workspace, @TempDir Path folder) throws IOException {
-        String limits = "{apiVersion: v1, kind: LimitRange, metadata: {name: least},"
+        String limits = "---\n{apiVersion: v1, kind: LimitRange, metadata: {name: least},"
                 + " spec: {limits: [{type: Container, min: {memory: 2Mi}}]}}\n";
         workspace.apply(
                 limits + deployment("web", 1, "4Mi", "hostname: old") + service("web", "web") + service("lost", "web"));
