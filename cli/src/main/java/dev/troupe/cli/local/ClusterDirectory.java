@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** The folder of a local cluster's state, and the paths in it. */
 public record ClusterDirectory(Path root) {
+    /** Has a folder for each cluster that has run since the host started. */
+    static final Path RUN_FOLDERS = Path.of("/run/troupe");
+
     private static final int ID_DIGITS = 6;
     private static final int MAX_ROOT_BYTES = 48;
 
@@ -101,7 +104,7 @@ public record ClusterDirectory(Path root) {
 
     /** Sockets and other short-lived files of a node; short, since unix sockets allow 107 bytes. */
     public Path runtimeDirectory(String name) {
-        return Path.of("/run/troupe", id(), name);
+        return RUN_FOLDERS.resolve(id()).resolve(name);
     }
 
     Path pidFile(String name) {

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 final class Forwarding {
     private static final Path SWITCH = Path.of("/proc/sys/net/ipv4/ip_forward");
     private static final Path DEVICES = Path.of("/proc/sys/net/ipv4/conf");
-    private static final Path NOTES = Path.of("/run/troupe");
     private static final String NOTE = "forwarding-was-off";
     private static final Path LEGACY_TABLES = Path.of("/proc/net/ip_tables_names");
     private static final Pattern CLUSTER = Pattern.compile("table ip troupe_([0-9a-f]+)");
@@ -33,7 +32,7 @@ final class Forwarding {
 
     /** The file with the devices that forward because of the cluster, one a line; empty from older versions. */
     private static Path note(String id) {
-        return NOTES.resolve(id).resolve(NOTE);
+        return ClusterDirectory.RUN_FOLDERS.resolve(id).resolve(NOTE);
     }
 
     private static boolean isOn(Path setting) throws IOException {
@@ -68,8 +67,9 @@ final class Forwarding {
     /** The devices that all clusters of this machine have enabled. */
     private static Set<String> noted() throws IOException {
         Set<String> noted = new TreeSet<>();
-        if (Files.isDirectory(NOTES)) {
-            try (DirectoryStream<Path> clusters = Files.newDirectoryStream(NOTES, Files::isDirectory)) {
+        if (Files.isDirectory(ClusterDirectory.RUN_FOLDERS)) {
+            try (DirectoryStream<Path> clusters =
+                    Files.newDirectoryStream(ClusterDirectory.RUN_FOLDERS, Files::isDirectory)) {
                 for (Path cluster : clusters) {
                     if (Files.exists(cluster.resolve(NOTE))) {
                         noted.addAll(Files.readAllLines(cluster.resolve(NOTE)));

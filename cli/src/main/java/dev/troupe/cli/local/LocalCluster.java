@@ -312,6 +312,7 @@ public final class LocalCluster {
         if (!cluster.isolated()) {
             new LocalNat(cluster, networkBridge).remove();
         }
+        Subnets.reserve(cluster.subnet(), ClusterDirectory.RUN_FOLDERS.resolve(cluster.id()));
         networkBridge.remove();
     }
 
@@ -342,7 +343,7 @@ public final class LocalCluster {
             cluster.databaseHost()
                     .ifPresent(host ->
                             new LocalDatabase(directory, cluster, host, new LocalNetworkBridge(cluster)).purge());
-            deleteTree(Path.of("/run/troupe", cluster.id()));
+            deleteTree(ClusterDirectory.RUN_FOLDERS.resolve(cluster.id()));
             deleteTree(ClusterDirectory.elsewhere(cluster.id()));
         });
         // The state goes last, so that a second attempt still finds the cluster.

@@ -2,7 +2,13 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds a private subnet that this host does not use yet. */
 final class Subnets {
@@ -11,12 +17,19 @@ final class Subnets {
     private static final int SIZE = 256;
     private static final int CANDIDATES = 200;
 
+    /** In a cluster's run folder. */
+    private static final String RESERVATION = "subnet";
+
     private Subnets() {}
 
     /** A free /24 in 10.213.0.0/16; the search starts at a place that depends on the cluster's id. */
     static String choose(String id) {
+        return choose(id, Command.ip("dst", List.of("route", "show", "table", "all")), ClusterDirectory.RUN_FOLDERS);
+    }
+
+    static String choose(String id, List<String> routes, Path runFolders) {
         // Routes to more than one of them, such as a VPN's to all private addresses, do not count.
-        List<IpAddress> used = Command.ip("dst", List.of("route", "show", "table", "all")).stream()
+        List<IpAddress> used = Stream.concat(routes.stream(), reservedByOthers(id, runFolders).stream())
                 .map(destination -> destination.replaceFirst("/.*", ""))
                 .flatMap(address -> IpAddress.readV4(address).stream())
                 .toList();
@@ -28,5 +41,44 @@ final class Subnets {
             }
         }
         throw new IllegalStateException("all of " + ALL + " is in use on this host");
+    }
+
+    /** Keeps the subnet of a stopped cluster, which has no route, until its run folder is removed or the host restarts. */
+    static void reserve(String subnet, Path runFolder) {
+        try {
+            if (Files.isDirectory(runFolder)) {
+                Files.writeString(runFolder.resolve(RESERVATION), subnet);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot reserve the cluster's subnet in " + runFolder, e);
+        }
+    }
+
+    private static List<String> reservedByOthers(String id, Path runFolders) {
+        if (!Files.isReadable(runFolders)) {
+            return List.of();
+        }
+        List<String> subnets = new ArrayList<>();
+        try (Stream<Path> folders = Files.list(runFolders)) {
+            for (Path folder : folders.filter(each -> !each.endsWith(id)).toList()) {
+                subnets.add(reservedIn(folder));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the reserved subnets in " + runFolders, e);
+        }
+        return subnets;
+    }
+
+    /** Empty for none. Its cluster may be purged at this moment. */
+    private static String reservedIn(Path runFolder) throws IOException {
+        Path file = runFolder.resolve(RESERVATION);
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            if (Files.isReadable(file)) {
+                throw e;
+            }
+            return "";
+        }
     }
 }
