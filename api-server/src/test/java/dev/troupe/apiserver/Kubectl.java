@@ -27,7 +27,7 @@ final class Kubectl {
 
     Result runWith(String input, String... arguments) throws IOException, InterruptedException {
         List<String> command =
-                new ArrayList<>(List.of(KubectlProgram.find().toString(), "--kubeconfig", kubeconfig.toString()));
+                new ArrayList<>(List.of(KubectlProgram.matching().toString(), "--kubeconfig", kubeconfig.toString()));
         command.add("--cache-dir=" + kubeconfig.resolveSibling("cache"));
         command.addAll(List.of(arguments));
         Path output = Files.createTempFile("kubectl", ".txt");

@@ -38,7 +38,7 @@ public final class Kubectl {
 
     public static Kubectl of(Path kubeconfig) {
         try {
-            return new Kubectl(KubectlProgram.find(), kubeconfig);
+            return new Kubectl(KubectlProgram.matching(), kubeconfig);
         } catch (IOException e) {
             throw new IllegalStateException("no kubectl for the tests", e);
         } catch (InterruptedException e) {

@@ -11,7 +11,19 @@ public final class KubectlProgram {
     /** The program's path. */
     public static Path find() throws IOException, InterruptedException {
         Path installed = ProgramDownload.onPath("kubectl");
-        return installed != null ? installed : ofVersion(Integer.parseInt(KubernetesVersion.MINOR));
+        return installed != null ? installed : download();
+    }
+
+    /**
+     * The kubectl of the served API's version, so that tests do not depend on the machine: older ones can lose the first
+     * messages of {@code exec}. An installed one only where none can be downloaded for the processor.
+     */
+    public static Path matching() throws IOException, InterruptedException {
+        return ProgramDownload.isOffered() ? download() : find();
+    }
+
+    private static Path download() throws IOException, InterruptedException {
+        return ofVersion(Integer.parseInt(KubernetesVersion.MINOR));
     }
 
     /**
