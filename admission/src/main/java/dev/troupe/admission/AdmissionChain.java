@@ -3,6 +3,7 @@ package dev.troupe.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.admission.dynamic.ConnectAdmission;
 import dev.troupe.admission.dynamic.ExpressionInputs;
+import dev.troupe.admission.dynamic.HookSource;
 import dev.troupe.admission.dynamic.HookTable;
 import dev.troupe.admission.dynamic.MutatingAdmission;
 import dev.troupe.admission.dynamic.NamespaceLookup;
@@ -80,6 +81,12 @@ public final class AdmissionChain implements ObjectClient {
         WebhookClient webhooks = new WebhookClient(feed, Egress.ofProcess());
         Conversions conversions = new Conversions(new ConversionWebhook(webhooks));
         ExpressionInputs inputs = new ExpressionInputs(new NamespaceLookup(entities, feed), authorizer);
+        return hooks(feed, kinds, conversions, inputs, new Webhooks(webhooks, inputs));
+    }
+
+    /** The sources of hooks in their order, for the cluster and for its copies. */
+    static HookTable hooks(
+            ChangeFeed feed, Kinds kinds, Conversions conversions, ExpressionInputs inputs, HookSource webhooks) {
         return new HookTable(
                 feed,
                 kinds,
@@ -87,7 +94,7 @@ public final class AdmissionChain implements ObjectClient {
                 List.of(
                         Policies.mutating(inputs, feed, kinds, conversions),
                         Policies.validating(inputs, feed, kinds, conversions),
-                        new Webhooks(webhooks, inputs)));
+                        webhooks));
     }
 
     /**

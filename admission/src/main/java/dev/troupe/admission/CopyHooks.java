@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.admission.dynamic.ExpressionInputs;
 import dev.troupe.admission.dynamic.HookTable;
 import dev.troupe.admission.dynamic.NamespaceLookup;
-import dev.troupe.admission.policy.Policies;
 import dev.troupe.admission.webhook.ConversionWebhook;
 import dev.troupe.admission.webhook.DryRunWebhooks;
 import dev.troupe.admission.webhook.WebhookClient;
@@ -40,14 +39,8 @@ public final class CopyHooks {
         Conversions conversions =
                 new Conversions((conversion, version, objects) -> convert(once, conversion, version, objects));
         ExpressionInputs inputs = new ExpressionInputs(new NamespaceLookup(entities, feed), authorizer);
-        return new HookTable(
-                feed,
-                kinds,
-                conversions,
-                List.of(
-                        Policies.mutating(inputs, feed, kinds, conversions),
-                        Policies.validating(inputs, feed, kinds, conversions),
-                        new DryRunWebhooks(original, new Webhooks(once, inputs))));
+        return AdmissionChain.hooks(
+                feed, kinds, conversions, inputs, new DryRunWebhooks(original, new Webhooks(once, inputs)));
     }
 
     private List<ObjectNode> convert(

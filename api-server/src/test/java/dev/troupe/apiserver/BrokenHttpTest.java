@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -17,9 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Malformed HTTP, sent directly on a socket. */
 final class BrokenHttpTest {
     private static final String AUTHORIZED = "Host: t\r\nAuthorization: Bearer " + ServerFixture.MASTER_TOKEN + "\r\n";
+    private static final int MAX_HEAD_BYTES = 128 * 1024;
     private static ServerFixture server;
-
-    private static final int ATTEMPTS = 20;
 
     @BeforeAll
     static void start() throws Exception {
@@ -31,25 +29,9 @@ final class BrokenHttpTest {
         server.close();
     }
 
-    /**
-     * If the server refuses a request while its headers still arrive, it closes the connection, and the reset may
-     * arrive before the response. Then the request is sent again.
-     */
     private static String statusLine(String request) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return statusLineOnce(request);
-            } catch (SocketException reset) {
-                if (attempt == ATTEMPTS) {
-                    throw reset;
-                }
-            }
-        }
-    }
-
-    private static String statusLineOnce(String request) throws IOException {
         try (Socket socket = server.tls().getSocketFactory().createSocket("127.0.0.1", server.server.port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             return FakeRuntime.head(socket.getInputStream()).lines().findFirst().orElse("");
         } catch (java.security.GeneralSecurityException e) {
@@ -73,12 +55,13 @@ final class BrokenHttpTest {
         assertThat(statusLine(request + " HTTP/1.1\r\n" + AUTHORIZED + "\r\n")).startsWith("HTTP/1.1 " + code + " ");
     }
 
+    /** Only the last TLS record exceeds the limit: if the server closed earlier, its reset could overtake the response. */
     @Test
     void refusesHeadsThatAreTooLong() throws IOException {
-        String header = "X: " + "x".repeat(200_000) + "\r\n";
+        String header = "X: " + "x".repeat(MAX_HEAD_BYTES) + "\r\n";
         assertThat(statusLine("GET /healthz HTTP/1.1\r\n" + header + AUTHORIZED + "\r\n"))
                 .startsWith("HTTP/1.1 431 ");
-        assertThat(statusLine("GET /" + "x".repeat(200_000) + " HTTP/1.1\r\n" + AUTHORIZED + "\r\n"))
+        assertThat(statusLine("GET /" + "x".repeat(MAX_HEAD_BYTES) + " HTTP/1.1\r\n" + AUTHORIZED + "\r\n"))
                 .contains(" 414 ");
     }
 

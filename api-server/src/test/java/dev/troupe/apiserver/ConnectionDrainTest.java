@@ -36,6 +36,8 @@ final class ConnectionDrainTest {
                         .sslContext(server.tls(server.pki.admin()))
                         .version(version)
                         .build()) {
+            // A server's first write loads classes, for which the drain would not wait.
+            server.post(MAPS, "{\"metadata\":{\"name\":\"first\"}}");
             server.cluster.refuse(request -> {
                 if (request instanceof WriteRequest.Create) {
                     started.countDown();

@@ -71,8 +71,14 @@ final class MetricsTest {
                 .toList();
     }
 
+    /** An answer leaves out a node whose first connection takes seconds. */
+    private void awaitTheOtherNode() {
+        await().until(() -> names(API + "/nodes").contains("there"));
+    }
+
     @Test
     void listsNodesAndPodsFromEverywhere() throws Exception {
+        awaitTheOtherNode();
         assertThat(names(API + "/nodes")).containsExactly("here", "there");
         assertThat(names(API + "/pods")).containsExactly("far", "near");
         assertThat(names(API + "/namespaces/default/pods?labelSelector=app=web"))
@@ -84,6 +90,7 @@ final class MetricsTest {
 
     @Test
     void showsOneObjectAsMetricsServerDoes() throws Exception {
+        awaitTheOtherNode();
         JsonNode pod = get(API + "/namespaces/default/pods/far");
         assertThat(pod.path("kind").asText()).isEqualTo("PodMetrics");
         assertThat(pod.path("timestamp").asText()).isEqualTo(AT.toString());

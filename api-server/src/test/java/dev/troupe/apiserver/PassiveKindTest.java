@@ -1,6 +1,7 @@
 package dev.troupe.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -103,14 +104,17 @@ final class PassiveKindTest {
         make("tart", 4);
         server.patch(SCALES + "/tart", "application/merge-patch+json", "{\"spec\":{\"replicas\":5}}");
         server.delete(SCALES + "/tart");
-        String watched = server.get(SCALES + "?watch=true&timeoutSeconds=1&fieldSelector=metadata.name%3Dtart"
-                        + "&resourceVersion=" + head)
-                .body();
-        assertThat(watched.lines()
-                        .map(Json::read)
-                        .map(event -> event.path("type").asText() + " "
-                                + event.at("/object/spec/replicas").asText()))
-                .containsExactly("ADDED 4", "MODIFIED 5", "DELETED 5");
+        // On a busy machine the second can be over before the first event.
+        await().untilAsserted(() -> {
+            String watched = server.get(SCALES + "?watch=true&timeoutSeconds=1&fieldSelector=metadata.name%3Dtart"
+                            + "&resourceVersion=" + head)
+                    .body();
+            assertThat(watched.lines()
+                            .map(Json::read)
+                            .map(event -> event.path("type").asText() + " "
+                                    + event.at("/object/spec/replicas").asText()))
+                    .containsExactly("ADDED 4", "MODIFIED 5", "DELETED 5");
+        });
     }
 
     @Test

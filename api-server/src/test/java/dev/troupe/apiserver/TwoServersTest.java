@@ -24,6 +24,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,7 @@ final class TwoServersTest {
         Logger root = (Logger) LoggerFactory.getLogger("dev.troupe");
         Level before = root.getLevel();
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.list = new CopyOnWriteArrayList<>(); // other tests log meanwhile
         lines.start();
         root.addAppender(lines);
         root.setLevel(Level.TRACE);

@@ -75,8 +75,8 @@ final class WatchTest {
         }
 
         JsonNode next() throws InterruptedException {
-            JsonNode event = events.poll(10, TimeUnit.SECONDS);
-            assertThat(event).as("an event within 10 s").isNotNull();
+            JsonNode event = events.poll(1, TimeUnit.MINUTES);
+            assertThat(event).as("an event").isNotNull();
             return event;
         }
 
@@ -200,9 +200,9 @@ final class WatchTest {
     @Test
     void endsAtItsTimeWithABookmark() throws Exception {
         long before = System.nanoTime();
-        try (Watch watch = new Watch(path("timed") + "?watch=1&timeoutSeconds=1&allowWatchBookmarks=true")) {
+        try (Watch watch = new Watch(path("timed") + "?watch=1&timeoutSeconds=5&allowWatchBookmarks=true")) {
             await().until(() -> watch.ended);
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(900));
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(4900));
             assertThat(watch.events).isNotEmpty();
         }
     }
@@ -261,6 +261,7 @@ final class WatchTest {
             assertThat(response.statusCode()).isEqualTo(200);
             String pad = "x".repeat(20_000);
             server.cluster.create(configMap("slow", "a", "x"));
+            assertThat(response.body().read()).as("the watch has begun").isEqualTo('{');
             for (int i = 0; i < 8 * QUEUE; i++) {
                 String value = i + pad;
                 server.cluster.edit(

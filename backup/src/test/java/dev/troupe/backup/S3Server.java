@@ -7,10 +7,10 @@ import dev.troupe.host.network.ProxyRules;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Egress;
 import dev.troupe.pki.Identity;
+import dev.troupe.testkit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,11 +35,8 @@ final class S3Server implements AutoCloseable {
     S3Server(Path folder) throws IOException {
         this.root = Files.createDirectories(folder.resolve("buckets"));
         this.credentials = Files.writeString(folder.resolve("credentials"), keys("secret"));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket another = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            this.port = free.getLocalPort();
-            this.tlsPort = another.getLocalPort();
-        }
+        this.port = FreePorts.next();
+        this.tlsPort = FreePorts.next();
         CertificateAuthority company = CertificateAuthority.create("company", Instant.now());
         this.authority =
                 Files.writeString(folder.resolve("company.crt"), company.self().certificatePem());

@@ -11,8 +11,8 @@ import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.pki.Identity;
 import dev.troupe.server.NodeServer;
 import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.testkit.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -48,7 +48,7 @@ final class FirstNode implements AutoCloseable {
                 directory.resolve("beside"), PROGRAMS, "troupe", 0, 24, 40, Duration.ofSeconds(60)));
         database = postgres.address();
         Path password = Files.writeString(directory.resolve("password"), database.password() + "\n");
-        port = freePort();
+        port = FreePorts.next();
         initialized = Terminal.run(machine(
                 "k01",
                 List.of(
@@ -68,12 +68,6 @@ final class FirstNode implements AutoCloseable {
             throw new IllegalStateException("init failed: " + initialized);
         }
         node = NodeServer.start(configuration("k01"));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     /** The arguments of a command on a machine, whose folders all lie under its name here. */

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Runs the commands of docs/disasters.md for control nodes, on three machines with an announced endpoint. The tests share the
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * journal.
  */
 @OwnCluster
+@ResourceLock(Machines.NAMES)
 @EnabledIfSystemProperty(
         named = "troupe.disasters.three-machines",
         matches = "true",
@@ -63,7 +65,7 @@ class ITDisasters {
             ITMachines.installService(machine);
             // The nodes live for minutes and share this host, so the optimizing compiler would only delay their starts.
             Files.writeString(machine.file("/etc/default/troupe"), "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1\n");
-            Files.copy(KubectlProgram.find(), machine.file("/srv/kubectl"), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(KubectlProgram.matching(), machine.file("/srv/kubectl"), StandardCopyOption.COPY_ATTRIBUTES);
         }
         // The first node is the hard case: its settings name no cluster to join.
         run(m1, "mkdir -p /mnt/backups " + DATA + "; mount -t tmpfs -o size=1g,mode=755 disk " + DATA);

@@ -21,12 +21,14 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * An administrator's steps on separate machines, and a new user's on one. {@code -Dtroupe.machines.system} selects
  * their installed software, see {@link MachineSystem}.
  */
 @OwnCluster
+@ResourceLock(Machines.NAMES)
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ITMachines {

@@ -18,9 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Packages the build under test, and installs the Debian package as docs/install.md says. */
 @OwnCluster
+@ResourceLock(Machines.NAMES)
 @Tag("long")
 class ITPackage {
     private static final String PACKAGE = "/srv/troupe.deb";

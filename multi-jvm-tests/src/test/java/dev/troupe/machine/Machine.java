@@ -188,7 +188,7 @@ final class Machine implements AutoCloseable {
             List<String> line = new ArrayList<>(List.of(
                     "nsenter",
                     "--net=/run/netns/" + namespace,
-                    KubectlProgram.find().toString(),
+                    KubectlProgram.matching().toString(),
                     "--kubeconfig=" + file(kubeconfig)));
             line.addAll(List.of(arguments));
             return Subprocess.run(line, "", COMMAND);

@@ -12,6 +12,9 @@ final class Machines implements AutoCloseable {
     /** The checkout of these tests. */
     static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
+    /** The lock of a class that starts machines: their namespaces and control groups always have the same names. */
+    static final String NAMES = "machines";
+
     private static final String SUBNET = "192.168.133.";
     private static final int FIRST_ADDRESS = 81;
 

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** Containers as the host sees them: as processes. */
@@ -21,7 +23,10 @@ public final class HostView {
         String id = containerId.substring(containerId.indexOf("://") + "://".length());
         return ProcessHandle.allProcesses()
                 .filter(process -> inCgroupOf(process, id))
-                .min(java.util.Comparator.comparingLong(ProcessHandle::pid));
+                // Process ids begin again when they are used up.
+                .min(Comparator.comparing((ProcessHandle process) ->
+                                process.info().startInstant().orElse(Instant.MAX))
+                        .thenComparingLong(ProcessHandle::pid));
     }
 
     private static boolean inCgroupOf(ProcessHandle process, String id) {

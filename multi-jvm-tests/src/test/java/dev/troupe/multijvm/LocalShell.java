@@ -38,7 +38,7 @@ public record LocalShell(Path directory) implements Runbook.Shell {
                         Path.of(System.getProperty("troupe.home"), "troupe")
                                 .toAbsolutePath()
                                 .toString(),
-                        KubectlProgram.find().toString()),
+                        KubectlProgram.matching().toString()),
                 "",
                 Duration.ofMinutes(4));
     }

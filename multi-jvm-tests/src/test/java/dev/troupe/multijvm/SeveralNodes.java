@@ -2,9 +2,11 @@ package dev.troupe.multijvm;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,21 @@ public final class SeveralNodes {
     public static <T> T awaitValue(String what, Callable<@Nullable T> value) {
         PollPace pace = new PollPace();
         return waiting(what, pace).until(pace.of(value), Objects::nonNull);
+    }
+
+    /** Reads as a client does that tries again while nodes fail over. */
+    public static JsonNode read(Api api, String path) {
+        return awaitValue("an answer for " + path, () -> {
+            Api.Answer answer = api.get(path);
+            return answer.code() == 200 ? answer.json() : null;
+        });
+    }
+
+    /** Creates an object in the same way; an attempt without an answer may have stored it. */
+    public static void create(Api api, String collection, String object) {
+        awaitTrue(
+                "the creation of " + object,
+                () -> Set.of(201, 409).contains(api.post(collection, object).code()));
     }
 
     private static ConditionFactory waiting(String what, PollPace pace) {

@@ -112,7 +112,7 @@ public final class Writers implements AutoCloseable {
     /** All objects of these clients that the server has now, with their revisions. */
     public Map<String, Long> stored() {
         Map<String, Long> stored = new TreeMap<>();
-        for (JsonNode object : api.get(collection).json().path("items")) {
+        for (JsonNode object : SeveralNodes.read(api, collection).path("items")) {
             String name = object.at("/metadata/name").asText();
             if (name.startsWith(prefix)) {
                 stored.put(name, object.at("/metadata/resourceVersion").asLong());

@@ -160,8 +160,8 @@ class NodeAgentProbesTest {
         agent.passTimeUntil(
                 Duration.ofSeconds(5),
                 () -> agent.container("web").path("started").asBoolean());
-        agent.settle();
-        assertThat(agent.container("web").path("ready").asBoolean()).isTrue();
+        agent.awaitStatus(
+                "web", status -> status.at("/containerStatuses/0/ready").asBoolean());
     }
 
     @Test

@@ -69,12 +69,16 @@ class NodeAgentResizeTest {
         return Json.text(Conditions.in(status.path("conditions"), condition), "reason");
     }
 
+    private static boolean isResizing(JsonNode status) {
+        return status.findValuesAsText("type").stream().anyMatch(type -> type.startsWith("PodResize"));
+    }
+
     @Test
     void containerGetsMoreAsItRuns() {
         run("web", "500m", "NotRequired");
         String id = agent.container("web").path("containerID").asText();
         ask("web", "1500m");
-        agent.awaitStatus("web", status -> has(status, "1500m"));
+        agent.awaitStatus("web", status -> has(status, "1500m") && !isResizing(status));
         agent.settle();
         assertThat(agent.container("web").path("containerID").asText()).isEqualTo(id);
         assertThat(agent.status("web").findValuesAsText("type"))
@@ -104,6 +108,8 @@ class NodeAgentResizeTest {
                 "web",
                 status -> status.at("/containerStatuses/0/restartCount").asInt() == 1
                         && status.at("/resources/limits/cpu").asText().equals("1"));
+        agent.awaitStatus(
+                "web", status -> status.at("/containerStatuses/0/state").has("running"));
         agent.settle();
         assertThat(agent.container("web").path("restartCount").asInt()).isEqualTo(1);
         assertThat(agent.container("web").path("state").has("running")).isTrue();
@@ -157,6 +163,7 @@ class NodeAgentResizeTest {
         assertThat(hasWhole(agent.status("web"), "500m", "500m")).isTrue();
         agent.cluster.delete(AgentHarness.key("other"));
         agent.passTimeUntil(Duration.ofMinutes(2), () -> hasWhole(agent.status("web"), "1500m", "1500m"));
+        agent.awaitStatus("web", status -> !isResizing(status));
         agent.settle();
         assertThat(agent.status("web").findValuesAsText("type"))
                 .doesNotContain("PodResizeInProgress", "PodResizePending");

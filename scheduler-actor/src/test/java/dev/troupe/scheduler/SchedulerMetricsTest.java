@@ -43,7 +43,8 @@ class SchedulerMetricsTest {
         cluster.create(Builders.node("n1"));
         cluster.create(Builders.pod("default", "small"));
         await().until(() -> attempts("scheduled") == scheduled + 1);
-        assertThat(Metrics.value(POD_DURATION, "attempts", "1")).isEqualTo(first + 1);
+        await().untilAsserted(() ->
+                assertThat(Metrics.value(POD_DURATION, "attempts", "1")).isEqualTo(first + 1));
         cluster.create(Builders.pod("default", "big").request("cpu", "100"));
         await().until(() -> attempts("unschedulable") > unschedulable);
         clock.advance(Duration.ofSeconds(1));

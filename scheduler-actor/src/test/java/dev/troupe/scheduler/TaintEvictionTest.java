@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -19,10 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,8 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("NullAway.Init") // every test starts its own TaintEviction
 class TaintEvictionTest {
-    private final ActorTestKit testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
-    private final ManualClock clock = new ManualClock().driving(ManualTime.get(testKit.system())::timePasses);
+    private final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    private final ActorTime time = ActorTime.of(testKit.system());
+    private final ManualClock clock = new ManualClock().driving(time::advance);
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
     private final RecordedEvents events = new RecordedEvents();
     private final ResourceKey node = Builders.node("n1").key();
@@ -44,9 +43,11 @@ class TaintEvictionTest {
         cluster.create(Builders.node("n1"));
     }
 
-    /** Generous timeouts: a busy machine must not cause failures. */
-    @BeforeAll
-    static void takeTime() {}
+    /** The clock moves only when the controller has set its timers. */
+    private void pass(Duration duration) {
+        time.rest();
+        clock.advance(duration);
+    }
 
     @AfterEach
     void stop() {
@@ -78,9 +79,9 @@ class TaintEvictionTest {
         taint("node.kubernetes.io/unreachable");
         cluster.create(Builders.pod("default", "probe").onNode("n1"));
         await().until(() -> events.messages("TaintManagerEviction").size() == 1);
-        clock.advance(Duration.ofSeconds(299));
+        pass(Duration.ofSeconds(299));
         assertThat(cluster.existing(web).header().terminating()).isFalse();
-        clock.advance(Duration.ofSeconds(1));
+        pass(Duration.ofSeconds(1));
         await().until(() -> cluster.existing(web).header().terminating());
     }
 
@@ -92,7 +93,7 @@ class TaintEvictionTest {
         await().until(() -> events.messages("TaintManagerEviction").size() == 1);
         cluster.edit(node, tree -> ((ObjectNode) tree.get("spec")).remove("taints"));
         await().until(() -> events.messages("TaintManagerEviction").contains("Cancelling deletion of Pod default/web"));
-        clock.advance(Duration.ofSeconds(600));
+        pass(Duration.ofSeconds(600));
         assertThat(cluster.existing(web).header().terminating()).isFalse();
     }
 
@@ -112,7 +113,7 @@ class TaintEvictionTest {
         await().until(() -> cluster.existing(probe).header().terminating());
         assertThat(cluster.existing(web).header().terminating()).isFalse();
         await().until(() -> {
-            clock.advance(Duration.ofSeconds(3));
+            pass(Duration.ofSeconds(3));
             return cluster.existing(web).header().terminating();
         });
         assertThat(clock.instant()).isAfterOrEqualTo(ManualClock.START.plusSeconds(45));
@@ -126,7 +127,7 @@ class TaintEvictionTest {
         taint("node.kubernetes.io/unreachable");
         await().untilTrue(refused);
         await().until(() -> {
-            clock.advance(Duration.ofSeconds(3));
+            pass(Duration.ofSeconds(3));
             return cluster.existing(web).header().terminating();
         });
         assertThat(clock.instant()).isAfterOrEqualTo(ManualClock.START.plusSeconds(45));
@@ -156,7 +157,7 @@ class TaintEvictionTest {
                 cluster.create(Builders.pod("default", "web").onNode("n1")).key();
         taint("node.kubernetes.io/unreachable");
         await().until(() -> cluster.existing(web).header().terminating());
-        clock.advance(Duration.ofDays(3));
+        pass(Duration.ofDays(3));
         ResourceKey late =
                 cluster.create(Builders.pod("default", "late").onNode("n1")).key();
         await().until(() -> cluster.existing(late).header().terminating());
@@ -172,7 +173,7 @@ class TaintEvictionTest {
         await().until(() -> events.messages("TaintManagerEviction").size() == 1);
         for (int day = 0; day < 3; day++) {
             assertThat(cluster.existing(web).header().terminating()).isFalse();
-            clock.advance(Duration.ofDays(1));
+            pass(Duration.ofDays(1));
         }
         await().until(() -> cluster.existing(web).header().terminating());
     }
@@ -204,7 +205,7 @@ class TaintEvictionTest {
         broken.set(false);
         // The timer of the retry may be set only after a step of the clock.
         await().until(() -> {
-            clock.advance(Duration.ofSeconds(1));
+            pass(Duration.ofSeconds(1));
             return cluster.committed("pods").stream()
                     .allMatch(pod -> pod.header().terminating());
         });

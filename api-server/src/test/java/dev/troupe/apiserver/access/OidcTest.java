@@ -249,8 +249,8 @@ final class OidcTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(whoAmI(token("alice")).body()).contains("\"new:alice\""));
         write("kind: [");
-        clock.advance(Duration.ofMinutes(6));
         int before = issuer.fetches.get();
+        clock.advance(Duration.ofMinutes(6));
         await("the next look at the file").atMost(PATIENCE).until(() -> issuer.fetches.get() > before);
         assertThat(whoAmI(token("alice")).body()).contains("\"new:alice\"");
         write("{\"apiVersion\":\"apiserver.config.k8s.io/v1\",\"kind\":\"AuthenticationConfiguration\","

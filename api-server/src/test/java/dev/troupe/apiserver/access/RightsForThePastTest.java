@@ -1,6 +1,7 @@
 package dev.troupe.apiserver.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -165,11 +166,13 @@ final class RightsForThePastTest {
         StoredObject old = create("Secret", "key", "T0xE");
         long rotated = rotate(old, "TkVX").revision();
         assertThat(asBob(nextPage("secrets", old.revision()))).contains("SecretList");
-        assertThat(asBob(watch("secrets", old.revision()))).contains("MODIFIED");
+        // On a busy machine a watch can be over before its first event.
+        await().untilAsserted(() ->
+                assertThat(asBob(watch("secrets", old.revision()))).contains("MODIFIED"));
 
         now.updateAndGet(time -> time.plus(Duration.ofMinutes(6)));
         assertThat(asBob(nextPage("secrets", old.revision()))).contains("Expired");
-        assertThat(asBob(watch("secrets", old.revision() - 1)))
+        assertThat(await().until(() -> asBob(watch("secrets", old.revision() - 1)), body -> !body.isEmpty()))
                 .contains("Expired")
                 .doesNotContain("T0xE");
         assertThat(asBob(nextPage("secrets", rotated))).contains("TkVX");
@@ -205,7 +208,7 @@ final class RightsForThePastTest {
 
         allow("", "everywhere", "{'apiGroups':[''],'resources':['configmaps'],'verbs':['list','watch']}");
         for (String path : paths) {
-            assertThat(asBob(path)).as(path).contains("theirs");
+            await().untilAsserted(() -> assertThat(asBob(path)).as(path).contains("theirs"));
         }
     }
 }

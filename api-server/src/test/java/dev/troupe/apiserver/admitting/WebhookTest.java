@@ -137,23 +137,22 @@ final class WebhookTest {
 
     @Test
     void aWebhookThatDoesNotAnswerTakesItsOwnTimeOnly() throws Exception {
-        CountDownLatch end = new CountDownLatch(1);
-        hooks.answer("/slow", request -> {
-            try {
-                end.await();
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-            }
-            return "";
-        });
-        webhook("Validating", "/slow", ",\"timeoutSeconds\":1,\"objectSelector\":{\"matchLabels\":{\"a\":\"b\"}}");
+        CountDownLatch goOn = holdsAnswers("/slow");
+        webhook("Validating", "/slow", ",\"timeoutSeconds\":30,\"objectSelector\":{\"matchLabels\":{\"a\":\"b\"}}");
         CompletableFuture<HttpResponse<String>> waiting =
-                CompletableFuture.supplyAsync(() -> create("slow", "\"a\":\"b\""));
+                CompletableFuture.supplyAsync(() -> create("held", "\"a\":\"b\""));
         hooks.requests.take();
         assertThat(create("fast", "").statusCode()).isEqualTo(201);
         assertThat(waiting).isNotDone();
+        goOn.countDown();
+        assertThat(waiting.join().statusCode()).isEqualTo(201);
+
+        CountDownLatch end = holdsAnswers("/slow");
+        server.cluster.edit(
+                ResourceKey.clusterScoped(Resources.VALIDATING_WEBHOOKS, "slow"),
+                configuration -> ((ObjectNode) configuration.at("/webhooks/0")).put("timeoutSeconds", 1));
         assertRefused(
-                waiting.join(),
+                create("slow", "\"a\":\"b\""),
                 500,
                 "Internal error occurred: failed calling webhook \"slow.example.com\": failed to call webhook: Post"
                         + " \"https://127.0.0.1:" + hooks.port() + "/slow?timeout=1s\": context deadline exceeded");
@@ -171,6 +170,20 @@ final class WebhookTest {
                 504,
                 "Timeout: request did not complete within requested timeout - context deadline exceeded");
         end.countDown();
+    }
+
+    /** The webhook allows each request when the latch opens. */
+    private CountDownLatch holdsAnswers(String path) {
+        CountDownLatch goOn = new CountDownLatch(1);
+        hooks.respond(path, request -> {
+            try {
+                goOn.await();
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+            return "{\"allowed\":true}";
+        });
+        return goOn;
     }
 
     private HttpResponse<String> create(String name, String labels) {

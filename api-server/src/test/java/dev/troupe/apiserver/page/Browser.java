@@ -12,9 +12,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -160,9 +162,12 @@ final class Browser implements AutoCloseable {
     public void close() throws IOException {
         devTools.abort();
         http.shutdownNow();
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        List<ProcessHandle> children = process.descendants().toList();
         process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
         process.onExit().join();
-        FileTrees.delete(profile);
+        await("no child writes to the profile any more")
+                .ignoreExceptionsInstanceOf(DirectoryNotEmptyException.class)
+                .untilAsserted(() -> FileTrees.delete(profile));
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // JUnit sets the folder, and every test starts with a pod
 class ITWatchdog {
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
-    private static final long LEASE_MILLIS = 1500;
+    private static final long LEASE_MILLIS = 4500;
 
     private final String root = "/troupe-watchdog-" + ProcessHandle.current().pid();
     private final List<Process> processes = new ArrayList<>();

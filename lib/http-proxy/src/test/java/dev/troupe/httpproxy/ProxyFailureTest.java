@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,16 +20,15 @@ import org.junit.jupiter.api.Test;
 final class ProxyFailureTest extends ReverseProxyFixture {
     @Test
     void passesOverBackendsThatAcceptNoConnection() throws Exception {
-        Backend dead;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            dead = new Backend("127.0.0.1", closed.getLocalPort(), Backend.Protocol.HTTP);
-        }
-        try (RawServer backend = friendly()) {
+        try (Socket notListening = new Socket();
+                RawServer backend = friendly()) {
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            Backend dead = new Backend("127.0.0.1", notListening.getLocalPort(), Backend.Protocol.HTTP);
             backends = List.of(dead, backend.backend());
             assertThat(send(request("/").POST(BodyPublishers.noBody())).body()).isEqualTo("ok");
+            backends = List.of(dead);
+            assertThat(send(request("/")).body()).isEqualTo("UNREACHABLE");
         }
-        backends = List.of(dead);
-        assertThat(send(request("/")).body()).isEqualTo("UNREACHABLE");
     }
 
     @Test
@@ -44,6 +45,7 @@ final class ProxyFailureTest extends ReverseProxyFixture {
 
     @Test
     void aClientThatTakesNothingIsGivenUp() throws Exception {
+        listen(Duration.ofSeconds(2));
         CompletableFuture<String> ended = new CompletableFuture<>();
         try (RawServer backend = new RawServer((in, out) -> {
                     RawServer.head(in);
@@ -80,6 +82,7 @@ final class ProxyFailureTest extends ReverseProxyFixture {
 
     @Test
     void givesUpOnASilentBackend() throws Exception {
+        listen(Duration.ofSeconds(2));
         try (RawServer silent = new RawServer((in, out) -> in.transferTo(OutputStream.nullOutputStream()))) {
             backends = List.of(silent.backend());
             assertThat(send(request("/")).body()).isEqualTo("LATE");

@@ -27,14 +27,21 @@ abstract class ReverseProxyFixture {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
     private Vertx vertx;
+
+    @SuppressWarnings("NullAway.Init") // set by listen, before each test
     HttpServer server;
+
     volatile List<Backend> backends = List.of();
 
     @BeforeEach
     void start() {
         vertx = EventLoops.start(2);
-        ProxySettings settings =
-                new ProxySettings(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ofSeconds(4), 100);
+        listen(TIMEOUT);
+    }
+
+    /** Starts the proxy that further requests use. */
+    void listen(Duration answerTimeout) {
+        ProxySettings settings = new ProxySettings(Duration.ofSeconds(5), answerTimeout, TIMEOUT, 100);
         ReverseProxy relay = new ReverseProxy(vertx, settings);
         server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
                 .requestHandler(request -> pass(relay, request))

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The states of a real cluster at earlier moments: compared, restored, and continued in another cluster. */
 @ExtendWith(ClusterExtension.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITPastStates {
     private CommandLineOfTroupe troupe;
     private Workspace workspace;
@@ -76,7 +77,7 @@ class ITPastStates {
     void kubectlSeesThePast(ClusterUnderTest cluster) throws IOException, InterruptedException {
         String then = write(workspace, workspace.api(), "seen", "then");
         workspace.api().delete(workspace.path("configmaps/seen"));
-        String kubectl = KubectlProgram.find() + " -n " + namespace;
+        String kubectl = KubectlProgram.matching() + " -n " + namespace;
         String script = kubectl + " get cm seen -o jsonpath={.data.k}; " + kubectl + " delete cm seen;"
                 + " echo \" $KUBECONFIG\"; exit 7";
 

@@ -58,7 +58,7 @@ class ITServiceAccounts {
                   volumes:
                   - name: kubectl
                     hostPath: {path: "%s", type: File}
-                """.formatted(KubectlProgram.find().toRealPath()));
+                """.formatted(KubectlProgram.matching().toRealPath()));
         workspace.awaitReady("client");
 
         assertThat(workspace.shell("client", "HOME=/tmp /kubectl get pods -o name"))

@@ -1,6 +1,7 @@
 package dev.troupe.multijvm.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.multijvm.ClusterExtension;
@@ -17,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,8 +80,11 @@ class ITCourseCommands {
                         "namespace/kube-system",
                         "namespace/kube-public",
                         "namespace/kube-node-lease");
-        assertThat(kubectl.attempt("", "get", "pods", "--namespace=kube-system").err())
-                .isEqualTo("No resources found in kube-system namespace.\n");
+        // The pod that recycles another test's volume runs there for a moment.
+        await().pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(kubectl.attempt("", "get", "pods", "--namespace=kube-system")
+                                .err())
+                        .isEqualTo("No resources found in kube-system namespace.\n"));
     }
 
     @Test
@@ -163,7 +168,7 @@ class ITCourseCommands {
                         .kubectl()
                         .attempt("", "logs", "mypod", "-c", "third")
                         .err())
-                .isEqualTo("error: container third is not valid for pod mypod\n");
+                .isEqualTo("error: container third is not valid for pod mypod out of: mycontainer, other\n");
     }
 
     @Test

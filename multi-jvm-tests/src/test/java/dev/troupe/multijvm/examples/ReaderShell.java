@@ -36,7 +36,7 @@ final class ReaderShell {
         script(directory.resolve("troupe"), LAUNCHER);
         script(
                 Files.createDirectory(directory.resolve("bin")).resolve("kubectl"),
-                "exec '" + KubectlProgram.find() + "' \"$@\"\n");
+                "exec '" + KubectlProgram.matching() + "' \"$@\"\n");
         Files.createFile(directory.resolve("variables"));
     }
 

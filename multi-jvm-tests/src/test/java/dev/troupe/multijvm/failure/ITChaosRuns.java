@@ -24,11 +24,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 
 /** {@code troupe chaos serve}, in a cluster with one node: a fault of the node takes the API away. */
 @OwnCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITChaosRuns {
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -80,12 +82,16 @@ class ITChaosRuns {
     }
 
     private void create(String name, String faults) {
-        kubectl.apply("""
+        kubectl.apply(manifest(name, faults));
+    }
+
+    private static String manifest(String name, String faults) {
+        return """
             apiVersion: chaos.troupe.dev/v1
             kind: ChaosRun
             metadata: {name: %s}
             spec: {force: true, faults: [%s]}
-            """.formatted(name, faults));
+            """.formatted(name, faults);
     }
 
     private static String path(String name) {
@@ -105,12 +111,17 @@ class ITChaosRuns {
     @Test
     @Order(1)
     void runsOneAfterTheOtherAndReportsThoughTheApiWasAway() {
-        create(
-                "first",
-                "{action: delete-pods, namespace: default}, {action: crash-node, node: node-1, for: 1s, at: 1s}");
-        awaitPhase("first", "Running");
-        create("second", "{action: delete-pods, namespace: default}");
-        assertThat(api.get(path("second")).json().at("/status/phase").asText()).isIn("", "Pending");
+        String delete = "{action: delete-pods, namespace: default}";
+        String crash = "{action: crash-node, node: node-1, for: 1s, at: 1s}";
+        kubectl.apply(manifest("first", delete + ", " + crash) + "---\n" + manifest("second", delete));
+        JsonNode runs = await("the first runs")
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(
+                        () -> api.get(path("")).json().path("items"),
+                        items -> items.at("/0/status/phase").asText().equals("Running"));
+        assertThat(runs.at("/1/metadata/name").asText()).isEqualTo("second");
+        assertThat(runs.at("/1/status/phase").asText()).isIn("", "Pending");
         JsonNode status = awaitPhase("first", "Succeeded");
         assertThat(status.path("faults").findValuesAsText("fault"))
                 .containsExactly("delete-pods 1 in default", "crash-node node-1 for 1s");

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * A cluster of three nodes with a separate PostgreSQL and its standby. The server is stopped, killed and replaced by
@@ -42,6 +44,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @OwnCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITDatabase {
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
@@ -122,6 +125,7 @@ class ITDatabase {
     @Order(2)
     void anIdleClusterWritesLessThanARowASecond() throws Exception {
         awaitRenewals();
+        awaitRenewals(); // PostgreSQL's statistics can be ten seconds behind
         long before = rowsWritten();
         long began = System.nanoTime();
         awaitRenewals();
@@ -235,10 +239,7 @@ class ITDatabase {
     private void everybodySaw(String prefix, Map<String, Long> acknowledged) {
         Map<String, Long> stored = new TreeMap<>();
         // A list gets a request to retry until this node has detected the broken connection to its old server.
-        JsonNode list = SeveralNodes.awaitValue("a list", () -> {
-            Api.Answer answer = api.get(CONFIG_MAPS);
-            return answer.code() == 200 ? answer.json() : null;
-        });
+        JsonNode list = SeveralNodes.read(api, CONFIG_MAPS);
         for (JsonNode object : list.path("items")) {
             stored.put(
                     object.at("/metadata/name").asText(),
@@ -247,7 +248,7 @@ class ITDatabase {
         assertThat(stored).containsAllEntriesOf(acknowledged);
         stored.keySet().removeIf(name -> !name.startsWith(prefix));
         String last = prefix + "-the-last";
-        api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"" + last + "\"}}");
+        SeveralNodes.create(api, CONFIG_MAPS, "{\"metadata\":{\"name\":\"" + last + "\"}}");
         for (Watching watch : watches) {
             watch.await("ADDED", last);
             List<Long> revisions =

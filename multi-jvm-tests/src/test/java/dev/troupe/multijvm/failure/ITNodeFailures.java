@@ -92,7 +92,8 @@ class ITNodeFailures {
     /** The running pods of the Deployment that count as replicas, by node. */
     private Map<String, Set<String>> running() {
         Map<String, Set<String>> byNode = new TreeMap<>();
-        for (JsonNode pod : api.get(PODS + "?labelSelector=app%3Dweb").json().path("items")) {
+        for (JsonNode pod :
+                SeveralNodes.read(api, PODS + "?labelSelector=app%3Dweb").path("items")) {
             if (pod.at("/status/phase").asText().equals("Running")
                     && !Conditions.isTrue(pod, NodeLost.CONDITION)
                     && pod.at("/metadata/deletionTimestamp").isMissingNode()) {
@@ -149,7 +150,7 @@ class ITNodeFailures {
         System.out.printf(
                 "killed node: NotReady after %d ms, replaced after %d ms%n",
                 (notReady - began) / 1_000_000, (System.nanoTime() - began) / 1_000_000);
-        JsonNode node = api.get("/api/v1/nodes/node-3").json();
+        JsonNode node = SeveralNodes.read(api, "/api/v1/nodes/node-3");
         assertThat(node.at("/spec/taints").findValuesAsText("key")).containsOnly("node.kubernetes.io/unreachable");
         killed.join();
         cluster.node("node-3").start();
@@ -167,7 +168,9 @@ class ITNodeFailures {
     @Order(4)
     void theNodeThatServesTheClustersAddressMayDie() throws IOException {
         String holder = holder();
-        long from = api.get(CONFIG_MAPS).json().at("/metadata/resourceVersion").asLong();
+        long from = SeveralNodes.read(api, CONFIG_MAPS)
+                .at("/metadata/resourceVersion")
+                .asLong();
         Writers writers = Writers.start(api, CONFIG_MAPS, "moved");
         try (writers) {
             awaitTrue("writes", () -> writers.acknowledged().size() > 100);
@@ -179,7 +182,7 @@ class ITNodeFailures {
         }
         assertThat(writers.stored()).containsAllEntriesOf(writers.acknowledged());
         try (Watching watching = Watching.open(api, CONFIG_MAPS + "?watch=true&resourceVersion=" + from)) {
-            api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"the-last\"}}");
+            SeveralNodes.create(api, CONFIG_MAPS, "{\"metadata\":{\"name\":\"the-last\"}}");
             watching.await("ADDED", "the-last");
             List<Long> seen =
                     watching.events().stream().map(Watching.Event::revision).toList();
@@ -224,7 +227,7 @@ class ITNodeFailures {
                   volumes: [{name: shared, hostPath: {path: "%s"}}]
             """.formatted(shared));
         for (int fault = 0; fault < FAULTS; fault++) {
-            LocalClusterFault.random(cluster, awaitSingle(), random, fault == 0);
+            LocalClusterFault.random(cluster, awaitSingle(), random, fault == 0, () -> runs().size() > 1);
             awaitWhole();
         }
         awaitSingle();
@@ -303,7 +306,8 @@ class ITNodeFailures {
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < REGISTERS; i++) {
             String name = "register-" + i;
-            api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"value\":\"old\"}}");
+            SeveralNodes.create(
+                    api, CONFIG_MAPS, "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"value\":\"old\"}}");
             paths.add(CONFIG_MAPS + '/' + name);
         }
         for (String path : paths) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -28,11 +29,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 
 /** One control node and two workers: no container ends while a JVM or a link is away. */
 @OwnCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITOutages {
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String EVENTS = "/api/v1/namespaces/default/events";
@@ -69,7 +72,7 @@ class ITOutages {
     }
 
     private List<JsonNode> pods() {
-        return api.get(PODS).json().path("items").valueStream().toList();
+        return SeveralNodes.read(api, PODS).path("items").valueStream().toList();
     }
 
     private List<JsonNode> pods(String app) {
@@ -153,7 +156,7 @@ class ITOutages {
         assertThat(containers()).isEqualTo(before);
         assertThat(pods())
                 .noneMatch(pod -> Conditions.find(pod, NodeLost.CONDITION).isObject());
-        assertThat(api.get(EVENTS).body()).contains("FailoverSuspended");
+        assertThat(SeveralNodes.read(api, EVENTS).toString()).contains("FailoverSuspended");
     }
 
     @Test

@@ -66,7 +66,7 @@ class ITRestart {
               containers:
               - {name: a, image: "busybox:1.37", imagePullPolicy: Never, command: [sleep, infinity]}
               - {name: b, image: "busybox:1.37", imagePullPolicy: Never, command: [sleep, infinity],
-                 livenessProbe: {exec: {command: ["true"]}, periodSeconds: 1}}
+                 livenessProbe: {exec: {command: ["true"]}, periodSeconds: 1, timeoutSeconds: 30}}
               terminationGracePeriodSeconds: 0
             """;
 

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,11 +35,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 
 /** One control node and two workers: what workers can do, what they may not do, and failures of both kinds. */
 @OwnCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITWorkerNodes {
     private static final int REPLICAS = 4;
     private static final String NODES = "/api/v1/nodes/";
@@ -361,6 +364,12 @@ class ITWorkerNodes {
     @Test
     @Order(5)
     void podsOfWorkersOutliveTheControlNode() {
+        awaitTrue(
+                "the replacements of the last fault are gone",
+                () -> SeveralNodes.read(api, PODS + "?labelSelector=app%3Dweb")
+                                .path("items")
+                                .size()
+                        == REPLICAS);
         awaitTrue("all replicas run", () -> count(running("web")) == REPLICAS);
         Map<String, Set<String>> before = running("web");
         cluster.node("node-1").kill();

@@ -1,8 +1,11 @@
 package dev.troupe.multijvm.failure;
 
+import dev.troupe.cli.local.LocalNode;
 import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.SeveralNodes;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -15,24 +18,29 @@ enum LocalClusterFault {
     /** Long enough for others to take over. */
     private static final Duration LONG = Duration.ofSeconds(14);
 
-    /** A random fault, either long enough for others to take over or of random length, which may be either. */
-    static void random(ClusterUnderTest cluster, String node, Random random, boolean isLong)
+    /**
+     * A random fault, either long enough for others to take over or of random length, which may be either.
+     *
+     * @param takenOver must hold before the fault ends
+     */
+    static void random(
+            ClusterUnderTest cluster, String node, Random random, boolean isLong, Callable<Boolean> takenOver)
             throws InterruptedException {
         LocalClusterFault fault = values()[random.nextInt(values().length)];
         Duration time = isLong || random.nextBoolean() ? LONG : Duration.ofMillis(1000 + random.nextInt(6000));
         System.out.println("fault: " + fault + " of " + node + " for " + time);
+        LocalNode victim = cluster.node(node);
         switch (fault) {
-            case PAUSE -> pause(cluster, node, time);
-            case PARTITION -> {
-                cluster.node(node).partition();
-                pass(time);
-                cluster.node(node).heal();
-            }
-            case KILL -> {
-                cluster.node(node).kill();
-                pass(time);
-                cluster.node(node).start();
-            }
+            case PAUSE -> victim.pause();
+            case PARTITION -> victim.partition();
+            case KILL -> victim.kill();
+        }
+        pass(time);
+        SeveralNodes.awaitTrue("others take over", takenOver);
+        switch (fault) {
+            case PAUSE -> victim.resume();
+            case PARTITION -> victim.heal();
+            case KILL -> victim.start();
         }
     }
 

@@ -21,14 +21,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The metrics of a whole cluster, for a real Prometheus with the published configuration, alerts and dashboard. */
 @ExtendWith(ClusterExtension.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITMetrics {
     /** Nodes measure their containers every 10 s. */
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

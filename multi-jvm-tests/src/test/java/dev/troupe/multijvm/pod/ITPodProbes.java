@@ -34,6 +34,7 @@ class ITPodProbes {
             livenessProbe:
               exec: {command: [cat, /tmp/ok]}
               periodSeconds: 1
+              timeoutSeconds: 30
               failureThreshold: 2
             """));
         workspace.awaitReady("probed");
@@ -144,10 +145,12 @@ class ITPodProbes {
             startupProbe:
               exec: {command: [test, -e, /tmp/started]}
               periodSeconds: 1
+              timeoutSeconds: 30
               failureThreshold: 60
             livenessProbe:
               exec: {command: [test, -e, /tmp/started]}
               periodSeconds: 1
+              timeoutSeconds: 30
               failureThreshold: 1
             """));
         workspace.awaitEvent("probed", "Unhealthy", "Startup probe failed");

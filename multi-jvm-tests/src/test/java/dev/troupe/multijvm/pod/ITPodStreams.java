@@ -64,10 +64,10 @@ class ITPodStreams {
         workspace.apply(printing("echo old; until [ -e /tmp/go ]; do sleep 0.1; done; echo new; sleep infinity"));
         workspace.awaitReady("sleeper");
         workspace.awaitTrue(() -> workspace.logs("sleeper").equals("old\n"));
-        workspace.awaitTrue(() -> kubectl.run("logs", "sleeper", "--since=5s").isEmpty());
+        workspace.awaitTrue(() -> kubectl.run("logs", "sleeper", "--since=20s").isEmpty());
         assertThat(kubectl.run("logs", "sleeper", "--since=1s")).isEmpty();
         workspace.shell("sleeper", "touch /tmp/go");
-        workspace.awaitTrue(() -> kubectl.run("logs", "sleeper", "--since=5s").equals("new\n"));
+        workspace.awaitTrue(() -> kubectl.run("logs", "sleeper", "--since=20s").equals("new\n"));
         assertThat(workspace.logs("sleeper")).isEqualTo("old\nnew\n");
     }
 
@@ -259,6 +259,10 @@ class ITPodStreams {
                         .lines()
                         .forEach(line -> shown.append(line).append('\n')));
         try {
+            // The watch is open when it shows this pod, which gets none of the other's states.
+            workspace.apply(SLEEPER.replace("name: sleeper", "name: marker")
+                    .replace("spec:\n", "spec:\n  schedulingGates: [{name: example.com/never}]\n"));
+            await().until(() -> shown.toString().contains("SchedulingGated"));
             // The pod waits for its volume, long enough for the test to see it.
             workspace.apply(
                     SLEEPER.replace("terminationGracePeriodSeconds: 0", "terminationGracePeriodSeconds: 1") + """

@@ -10,12 +10,15 @@ import dev.troupe.multijvm.Workspace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The usage of containers that use the processor, in {@code kubectl top} and for autoscalers. */
 @ExtendWith(ClusterExtension.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITAutoscaling {
     /** Some rounds of nodes that measure every 10 s and of autoscalers that look every 15 s. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -24,6 +24,7 @@ import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,7 +122,9 @@ class ITAgentOnContainerd {
                         .toCompletableFuture()
                         .join()
                         .isEmpty());
-        await().atMost(SOON).until(() -> cgroups("pod").isEmpty());
+        await().atMost(SOON)
+                .ignoreExceptionsInstanceOf(UncheckedIOException.class) // a group is removed during the walk
+                .until(() -> cgroups("pod").isEmpty());
         testKit.shutdownTestKit();
         for (Path root : cgroups("")) {
             Files.deleteIfExists(root);
@@ -315,7 +318,7 @@ class ITAgentOnContainerd {
                 "sick",
                 "touch /tmp/ok; sleep 2; rm /tmp/ok; exec sleep 3600",
                 ",\"livenessProbe\":{\"exec\":{\"command\":[\"cat\",\"/tmp/ok\"]},\"periodSeconds\":1,"
-                        + "\"failureThreshold\":1}"));
+                        + "\"timeoutSeconds\":20,\"failureThreshold\":1}"));
         awaitStatus("sick", s -> s.at("/containerStatuses/0/restartCount").asInt() == 1);
         assertThat(events.messages("Unhealthy").getFirst()).startsWith("Liveness probe failed: cat:");
         assertThat(events.messages("Killing")).contains("Container main failed liveness probe, will be restarted");

@@ -123,7 +123,9 @@ class HttpCheckTest {
 
         Container container = Json.as(Json.read("{\"name\":\"c\"}"), Container.class);
         Probe probe = Json.as(
-                Json.read("{\"httpGet\":{\"scheme\":\"HTTPS\",\"path\":\"/ok\",\"port\":" + port + "}}"), Probe.class);
+                Json.read("{\"timeoutSeconds\":60,\"httpGet\":{\"scheme\":\"HTTPS\",\"path\":\"/ok\",\"port\":" + port
+                        + "}}"),
+                Probe.class);
         assertThat(new Prober(new SimulatedRuntime(), Runnable::run)
                         .probe(probe, container, "id", "127.0.0.1")
                         .toCompletableFuture()

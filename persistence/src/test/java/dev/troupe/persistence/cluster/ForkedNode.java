@@ -3,13 +3,12 @@ package dev.troupe.persistence.cluster;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.testkit.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,15 +56,7 @@ final class ForkedNode implements AutoCloseable {
     /** Starts a node that joins the seed node at {@code seedPort}; it is not up yet. */
     static ForkedNode start(DatabaseAddress database, int seedPort) {
         try {
-            return new ForkedNode(database, freePort(), seedPort);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    static int freePort() {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
+            return new ForkedNode(database, FreePorts.next(), seedPort);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

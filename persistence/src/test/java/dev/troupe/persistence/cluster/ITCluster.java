@@ -9,6 +9,7 @@ import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.testkit.FreePorts;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -39,7 +40,7 @@ class ITCluster {
     private static final int CALLERS = 32;
 
     private final DatabaseAddress database = TestDatabase.create();
-    private final int port = ForkedNode.freePort();
+    private final int port = FreePorts.next();
     private final TestNode node = new TestNode(TestSystem.clustered(database, port, port));
     private final FeedDigest digest = new FeedDigest();
 

@@ -7,10 +7,9 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
+import dev.troupe.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -110,10 +109,7 @@ class ITMajorUpgrade {
                 "--no-sync"));
         String version = Files.readString(data.resolve("PG_VERSION")).strip();
         Path home = Files.move(unpacked, unpacked.resolveSibling("postgresql-" + version + ".0.0"));
-        int port;
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = probe.getLocalPort();
-        }
+        int port = FreePorts.next();
         user.run(List.of(
                 home + "/bin/pg_ctl", "start", "-D", data.toString(), "-o", "-c unix_socket_directories= -p " + port));
         return EmbeddedPostgres.running(directory).orElseThrow();

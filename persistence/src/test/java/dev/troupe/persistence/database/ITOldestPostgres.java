@@ -12,12 +12,11 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.testkit.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -49,10 +48,7 @@ class ITOldestPostgres {
         user.own(data);
         String programs = home.resolve("bin") + "/";
         user.run(List.of(programs + "initdb", "--pgdata=" + data, "--username=postgres", "--auth=trust", "--no-sync"));
-        int port;
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = probe.getLocalPort();
-        }
+        int port = FreePorts.next();
         process = new ProcessBuilder(user.commandLine(List.of(
                         programs + "postgres",
                         "-D",

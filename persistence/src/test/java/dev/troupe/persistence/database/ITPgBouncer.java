@@ -8,10 +8,10 @@ import static org.awaitility.Awaitility.await;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.persistence.membership.ClusterFoundingLock;
 import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -44,10 +44,7 @@ class ITPgBouncer {
 
     private DatabaseAddress pool(String mode, int size, boolean inTurn) throws IOException {
         URI behind = URI.create(server.jdbcUrl().substring("jdbc:".length()));
-        int port;
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = probe.getLocalPort();
-        }
+        int port = FreePorts.next();
         Path users = Files.writeString(
                 directory.resolve("users"), "\"%s\" \"%s\"\n".formatted(server.user(), server.password()));
         Path settings = Files.writeString(directory.resolve("settings"), """

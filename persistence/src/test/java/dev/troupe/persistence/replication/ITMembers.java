@@ -116,6 +116,12 @@ class ITMembers {
 
     @Test
     @Order(2)
+    void choosesTheCipherThatIsFastWithoutTheOptimizingCompiler() throws Exception {
+        assertThat(members.suite("a")).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+    }
+
+    @Test
+    @Order(2)
     void refusesOneJobAndStoresTheOthers() {
         members.node("a").put(map("twice"), "first");
         TestNode other = members.node("b");
@@ -132,6 +138,7 @@ class ITMembers {
         assertThatThrownBy(jobs.get(1)::join).hasCauseInstanceOf(JournalException.Unwritable.class);
         assertThatThrownBy(jobs.get(2)::join).hasCauseInstanceOf(JournalException.Unwritable.class);
         jobs.get(3).join();
+        members.awaitRoles(3, 0); // c need not be part of the majority that has the entry
         assertThat(members.value("c", map("twice"))).isEqualTo("first");
         assertThat(members.value("c", map("largest")).length()).isEqualTo(RaftOptions.MAX_ENTRY_BYTES - 1000);
     }
@@ -149,7 +156,9 @@ class ITMembers {
         long compacted = node.put(map("meanwhile"), "two").revision();
         node.persistence().history().compact(compacted);
         for (int i = 0; i < 2; i++) {
-            members.group("a").decide(new LogCommand.Fill(new byte[RaftOptions.SEGMENT_BYTES]));
+            members.group("a")
+                    .propose(new LogCommand.Fill(new byte[RaftOptions.SEGMENT_BYTES]))
+                    .get();
         }
         node.put(map("after"), "x");
         for (String name : List.of("a", "b")) {
@@ -292,6 +301,7 @@ class ITMembers {
             node.persistence().forgetting().run();
             assertThat(members.query("a", FORGOTTEN_ROWS)).isEmpty();
         });
+        members.group("b").catchUp();
         assertThat(members.query("b", FORGOTTEN_ROWS))
                 .as("b has not removed it yet")
                 .isNotEmpty();

@@ -11,38 +11,41 @@ import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
+import dev.troupe.pki.AuthorityFile;
+import dev.troupe.pki.AuthorityTrust;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.VerificationResult;
+import dev.troupe.testkit.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
 import org.apache.pekko.actor.CoordinatedShutdown;
 
 /** Control nodes' journals in this JVM, each with its own embedded database, and with real entities. */
 final class TestMembers implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
     static final String HOST = "127.0.0.1";
-
-    /** Of all groups in this JVM, because a port is free again while its member is stopped. */
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private final Path root = TestDatabase.directory();
     private final CertificateAuthority authority = CertificateAuthority.create("ca", Instant.now());
@@ -86,28 +89,12 @@ final class TestMembers implements AutoCloseable {
     }
 
     private int port(String name) {
-        return ports.computeIfAbsent(name, _ -> {
-            // Below the ports that the kernel gives to connections and to the databases.
-            for (int port = 21_000 + 10 * (int) (ProcessHandle.current().pid() % 900); ; port++) {
-                if (GIVEN.add(port) && isFree(port)) {
-                    return port;
-                }
-            }
-        });
+        return ports.computeIfAbsent(name, _ -> FreePorts.next());
     }
 
     /** Gives a stopped node's log another address. */
     void move(String name) {
-        ports.put("former-" + port(name), port(name));
         ports.remove(name);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port)) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     private Path certificates(String name) {
@@ -118,6 +105,16 @@ final class TestMembers implements AutoCloseable {
     void certify(String name, NodeIdentity.Role role, Instant at) throws IOException {
         Files.deleteIfExists(certificates(name).resolve("node.crt"));
         NodeIdentity.open(certificates(name), authority, name, List.of(HOST), role, at);
+    }
+
+    /** The cipher suite that a member chooses for a client with the JDK's preferences. */
+    String suite(String name) throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        TrustManager trust = new AuthorityTrust(new AuthorityFile(certificates(name)), InstantSource.system());
+        context.init(null, new TrustManager[] {trust}, null);
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, port(name))) {
+            return socket.getSession().getCipherSuite();
+        }
     }
 
     /** Starts a node; all but the first join at their first start. */

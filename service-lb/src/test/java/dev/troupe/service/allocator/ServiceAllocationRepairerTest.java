@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.controller.HealthQuery;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.testkit.InMemoryCluster;
@@ -13,7 +14,9 @@ import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +42,12 @@ class ServiceAllocationRepairerTest {
         cluster.create((ObjectNode) Json.read("""
                 {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "default", "name": "web"},
                  "spec": {"type": "ClusterIP", "clusterIP": "10.96.0.7", "ports": [{"port": 80}]}}"""));
-        testKit.spawn(ServiceAllocationRepairer.create(NODE_PORTS, parts));
+        var repairer = testKit.spawn(ServiceAllocationRepairer.create(NODE_PORTS, parts));
+        await("it has read the objects").atMost(TIMEOUT).until(() -> {
+            CompletableFuture<Optional<String>> trouble = new CompletableFuture<>();
+            repairer.tell(new HealthQuery(trouble::complete));
+            return trouble.get().isEmpty();
+        });
     }
 
     @AfterEach
@@ -50,25 +58,15 @@ class ServiceAllocationRepairerTest {
     @Test
     void anAddressThatAServiceHasIsClaimedAgain() {
         String first = cluster.existing(CLAIM).header().uid();
-        // The controller may have just started: repeat the deletion until it is seen.
-        await().atMost(TIMEOUT).until(() -> {
-            if (cluster.find(CLAIM)
-                    .filter(claim -> claim.header().uid().equals(first))
-                    .isPresent()) {
-                cluster.delete(CLAIM);
-            }
-            return cluster.find(CLAIM).isPresent();
-        });
+        cluster.delete(CLAIM);
+        await().atMost(TIMEOUT).until(() -> cluster.find(CLAIM).isPresent());
+        assertThat(cluster.existing(CLAIM).header().uid()).isNotEqualTo(first);
         assertThat(ClusterIpAllocator.owner(cluster.existing(CLAIM).tree())).isEqualTo(WEB);
     }
 
     @Test
     void anAddressThatItsServiceHadIsFree() {
-        await().atMost(TIMEOUT).until(() -> {
-            if (cluster.find(WEB).isPresent()) {
-                cluster.delete(WEB);
-            }
-            return cluster.find(CLAIM).isEmpty();
-        });
+        cluster.delete(WEB);
+        await().atMost(TIMEOUT).until(() -> cluster.find(CLAIM).isEmpty());
     }
 }

@@ -12,9 +12,9 @@ import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.testkit.FreePorts;
 import dev.troupe.testkit.InMemoryCluster;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -47,19 +47,11 @@ final class IngressProxyTest {
 
     private final ActorTestKit testKit = ActorTestKit.create();
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
-    private final int httpPort = freePort();
-    private final int httpsPort = freePort();
+    private final int httpPort = FreePorts.next();
+    private final int httpsPort = FreePorts.next();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final TakenPorts taken = new TakenPorts();
     private HttpServer pod;
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     @BeforeEach
     void start() throws Exception {
@@ -317,15 +309,16 @@ final class IngressProxyTest {
         await().atMost(TIMEOUT).until(() -> !taken.told().isEmpty());
         assertThat(taken.told())
                 .isEqualTo("Ingress waits for 127.0.0.1:" + httpPort + "/tcp, which is used by the pod others/proxy");
-        assertThat(events)
-                .contains("proxy Normal IngressGaveWay Troupe's Ingress proxy leaves port " + httpPort
-                        + " of node node-1 to this pod");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(events)
+                        .contains("proxy Normal IngressGaveWay Troupe's Ingress proxy leaves port " + httpPort
+                                + " of node node-1 to this pod"));
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> new ServerSocket(httpPort, 1, InetAddress.getLoopbackAddress()).close());
         cluster.remove(new ResourceKey("pods", "others", "proxy"));
         awaitPage("www.shop.example", "200 ");
-        assertThat(taken.told()).isEmpty();
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(taken.told()).isEmpty());
     }
 
     private void awaitEvent(String message) {
