@@ -2,6 +2,7 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class Subnets {
     static void reserve(String subnet, Path runFolder) {
         try {
             if (Files.isDirectory(runFolder)) {
-                Files.writeString(runFolder.resolve(RESERVATION), subnet);
+                DurableFiles.write(runFolder.resolve(RESERVATION), DurableFiles.Access.READABLE, subnet);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot reserve the cluster's subnet in " + runFolder, e);
