@@ -265,7 +265,7 @@ class ITWorkerNodes {
         assertThat(result.exitCode())
                 .as(String.join(" ", arguments) + result.all())
                 .isNotZero();
-        assertThat(result.err()).contains("Forbidden").contains(why);
+        assertThat(result.err()).contains(why).containsPattern("Forbidden|upgrade connection: .* is forbidden");
     }
 
     private Kubectl asWorker(String node) throws IOException {

@@ -163,7 +163,7 @@ class ITScheduling {
         Kubectl.Result refused = kubectl.attempt("", "drain", node(), "--timeout=20s");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err())
-                .contains("cannot delete cannot delete Pods that declare no controller (use --force to override): "
+                .contains("cannot delete Pods that declare no controller (use --force to override): "
                         + workspace.namespace() + "/web");
     }
 
