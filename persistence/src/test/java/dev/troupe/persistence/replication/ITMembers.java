@@ -156,9 +156,7 @@ class ITMembers {
         long compacted = node.put(map("meanwhile"), "two").revision();
         node.persistence().history().compact(compacted);
         for (int i = 0; i < 2; i++) {
-            members.group("a")
-                    .propose(new LogCommand.Fill(new byte[RaftOptions.SEGMENT_BYTES]))
-                    .get();
+            members.group("a").decide(new LogCommand.Fill(new byte[RaftOptions.SEGMENT_BYTES]));
         }
         node.put(map("after"), "x");
         for (String name : List.of("a", "b")) {
