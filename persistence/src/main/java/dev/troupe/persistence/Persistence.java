@@ -14,6 +14,7 @@ import dev.troupe.persistence.history.BackupSource;
 import dev.troupe.persistence.history.CompactionTimer;
 import dev.troupe.persistence.history.Forgetting;
 import dev.troupe.persistence.history.JournalHistory;
+import dev.troupe.persistence.history.NameIndexer;
 import dev.troupe.persistence.history.ObjectStories;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.SecretSweeper;
@@ -92,6 +93,7 @@ public final class Persistence implements Extension {
     private final ForgottenNames forgotten;
     private final Forgetting forgetting;
     private final SecretSweeper secrets;
+    private final NameIndexer indexer;
 
     private Persistence(ActorSystem<?> system, PersistenceSettings settings, @Nullable EmbeddedPostgres embedded)
             throws IOException, SQLException {
@@ -139,6 +141,7 @@ public final class Persistence implements Extension {
         this.secrets = history.sweeper();
         this.forgetting = new Forgetting(
                 database, forgotten, this::forget, settings.history().batchRows());
+        this.indexer = history.indexer();
         this.compaction =
                 new CompactionTimer(history, forgetting, settings.history().compactEvery());
         if (replication != null && member) {
@@ -318,6 +321,7 @@ public final class Persistence implements Extension {
     private void close() {
         database.outage().ending();
         compaction.close();
+        indexer.close();
         secrets.close();
         writer.close();
         try {

@@ -52,10 +52,10 @@ final class CollectionAt {
 
     private final Snapshot snapshot;
     private final long revision;
-    private final KnownNames known;
+    private final NameIndex index;
 
-    CollectionAt(Snapshot snapshot, long revision, KnownNames known) {
-        this.known = known;
+    CollectionAt(Snapshot snapshot, long revision, NameIndex index) {
+        this.index = index;
         this.snapshot = snapshot;
         this.revision = revision;
     }
@@ -73,7 +73,7 @@ final class CollectionAt {
         }
         Set<String> names = namespace != null && name != null
                 ? Set.of(prefix + name)
-                : new NamesAt(snapshot, revision, prefix, known, NamesAt.RECENT_ROWS).find();
+                : new NamesAt(snapshot, revision, prefix).find(index);
         read(
                 names.stream()
                         .map(ResourceKey::parse)

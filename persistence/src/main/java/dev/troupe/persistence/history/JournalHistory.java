@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -70,8 +71,9 @@ public final class JournalHistory implements ClusterHistory {
     private final HistorySettings settings;
     private final Compactor compactor;
     private final Readers readers = new Readers(READERS, WAITING_READERS, LONGEST_WAIT);
+    private final QueryPace pace = new QueryPace(System.nanoTime());
     private final KeptSecrets kept;
-    private final KnownNames names = new KnownNames();
+    private final NameIndex names = new NameIndex();
     private volatile Replicas replicas = Replicas.NONE;
 
     /**
@@ -310,6 +312,11 @@ public final class JournalHistory implements ClusterHistory {
         });
     }
 
+    /** Prepares lists of the past in the background, until it is closed. */
+    public NameIndexer indexer() {
+        return new NameIndexer(names, reader, feed::head);
+    }
+
     /** Converts the rows of Secrets, from the next start of this node on. */
     public SecretSweeper sweeper() {
         return new SecretSweeper(this::sweep, kept.times().secrets());
@@ -344,11 +351,15 @@ public final class JournalHistory implements ClusterHistory {
     private <T> T reading(Reading<T> reading) {
         replicas.catchUp();
         readers.enter();
+        LockSupport.parkNanos(pace.pause(System.nanoTime()));
+        long began = System.nanoTime();
+        long head = feed.head();
         try (Snapshot snapshot = reader.snapshot()) {
             return reading.run(snapshot);
         } catch (SQLException e) {
             throw unavailable(e);
         } finally {
+            pace.ran(began, System.nanoTime(), feed.head() - head);
             readers.leave();
         }
     }

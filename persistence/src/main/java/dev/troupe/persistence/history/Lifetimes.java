@@ -1,55 +1,114 @@
 package dev.troupe.persistence.history;
 
-import java.util.stream.IntStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * When the names of a collection were in use: from the first row of each to its last one, or for ever if its object still
- * existed. A name is only the revision of its last row here, so that a million need 16 MB. Immutable.
+ * From which revision to which the objects of the journal existed. A deleted object is only three numbers here, so that
+ * a million need 24 MB: its name is in the row of its deletion. Not thread-safe.
  */
 final class Lifetimes {
-    private final long head;
-    private final long[] firsts;
+    static final int BYTES_AN_OBJECT = 3 * Long.BYTES;
+    static final int OBJECTS_A_BLOCK = 1024;
 
-    /** Negative for names whose object existed at the head. */
-    private final long[] lasts;
+    private final long mostBlocks;
+    private final Map<String, Long> existingSince = new HashMap<>();
 
-    private Lifetimes(long head, long[] firsts, long[] lasts) {
-        this.head = head;
-        this.firsts = firsts;
-        this.lasts = lasts;
-    }
+    /** In the order of the deletions. */
+    private final Deque<Block> deleted = new ArrayDeque<>();
 
-    /** Collects the names. */
-    static final class Builder {
-        private final LongStream.Builder firsts = LongStream.builder();
-        private final LongStream.Builder lasts = LongStream.builder();
+    private long oldest;
 
-        void add(long first, long last, boolean exists) {
-            firsts.add(first);
-            lasts.add(exists ? -last : last);
-        }
+    private static final class Block {
+        final long[] firsts = new long[OBJECTS_A_BLOCK];
+        final long[] lasts = new long[OBJECTS_A_BLOCK];
+        final int[] resources = new int[OBJECTS_A_BLOCK];
+        final int[] namespaces = new int[OBJECTS_A_BLOCK];
+        int size;
 
-        /** @param head the revision at which the names were read */
-        Lifetimes build(long head) {
-            return new Lifetimes(head, firsts.build().toArray(), lasts.build().toArray());
+        long last() {
+            return lasts[size - 1];
         }
     }
 
-    /** The last revision about which it knows. */
-    long head() {
-        return head;
+    /** @param mostDeleted with more deleted objects than about so many, it drops the oldest */
+    Lifetimes(long mostDeleted) {
+        this.mostBlocks = Math.max(1, mostDeleted / OBJECTS_A_BLOCK);
     }
 
-    int size() {
-        return firsts.length;
+    /** Takes the next row of the journal. */
+    void add(String name, long revision, boolean deletes) {
+        if (!deletes) {
+            existingSince.putIfAbsent(name, revision);
+            return;
+        }
+        Long first = existingSince.remove(name);
+        if (first == null || revision <= oldest) {
+            return;
+        }
+        if (deleted.isEmpty() || deleted.getLast().size == OBJECTS_A_BLOCK) {
+            if (deleted.size() == mostBlocks) {
+                dropUpTo(deleted.getFirst().last());
+            }
+            deleted.addLast(new Block());
+        }
+        Block block = deleted.getLast();
+        block.firsts[block.size] = first;
+        block.lasts[block.size] = revision;
+        block.resources[block.size] = resource(name).hashCode();
+        block.namespaces[block.size] = namespace(name).hashCode();
+        block.size++;
     }
 
-    /** The last rows of the names that may have had an object at a revision. */
-    long[] at(long revision) {
-        return IntStream.range(0, size())
-                .filter(i -> firsts[i] <= revision && (lasts[i] < 0 || lasts[i] > revision))
-                .mapToLong(i -> Math.abs(lasts[i]))
-                .toArray();
+    /** Nobody will ask for an earlier revision. */
+    void dropUpTo(long revision) {
+        oldest = Math.max(oldest, revision);
+        while (!deleted.isEmpty() && deleted.getFirst().last() <= oldest) {
+            deleted.removeFirst();
+        }
+    }
+
+    /** The first revision for which it has all objects. */
+    long oldest() {
+        return oldest;
+    }
+
+    /** The first row of the object that has this name now; 0 if there is none. */
+    long existingSince(String name) {
+        return existingSince.getOrDefault(name, 0L);
+    }
+
+    /**
+     * The deletions of the objects that existed at a revision. A few may be those of other collections.
+     *
+     * @param prefix {@code pods/} or {@code pods/default/}
+     */
+    long[] deletedAfter(long revision, String prefix) {
+        int resource = resource(prefix).hashCode();
+        int namespace = namespace(prefix).hashCode();
+        boolean everywhere = prefix.equals(resource(prefix));
+        LongStream.Builder found = LongStream.builder();
+        for (Block block : deleted) {
+            for (int i = block.last() > revision ? 0 : block.size; i < block.size; i++) {
+                if (block.firsts[i] <= revision
+                        && block.lasts[i] > revision
+                        && block.resources[i] == resource
+                        && (everywhere || block.namespaces[i] == namespace)) {
+                    found.add(block.lasts[i]);
+                }
+            }
+        }
+        return found.build().toArray();
+    }
+
+    private static String resource(String name) {
+        return name.substring(0, name.indexOf('/') + 1);
+    }
+
+    private static String namespace(String name) {
+        return name.substring(0, name.indexOf('/', name.indexOf('/') + 1) + 1);
     }
 }

@@ -5,9 +5,9 @@ import dev.troupe.persistence.journal.Parts;
 import dev.troupe.persistence.journal.Snapshot;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,9 +15,9 @@ import java.util.Set;
  * history, and most names of pods and events are those of deleted objects. There are three ways around them:
  *
  * <ol>
- *   <li>A walk along the primary key, over the names of the collection.
+ *   <li>The {@link NameIndex}.
+ *   <li>While that cannot answer: a walk along the primary key, over the names of the collection.
  *   <li>If that is long and the revision is recent: the names of today, and those that were written since.
- *   <li>After a long walk: its {@link Lifetimes}, which answer for every revision before it.
  * </ol>
  */
 final class NamesAt {
@@ -31,7 +31,6 @@ final class NamesAt {
     private static final long ROWS_A_NAME = 20;
 
     private static final long ROWS_A_QUERY = 20_000;
-    private static final int NAMES_A_QUERY = 2_000;
     private static final Duration LONGEST_WALK = Duration.ofSeconds(45);
 
     private static final String LIVE = "SELECT persistence_id FROM live_object WHERE starts_with(persistence_id, ?)";
@@ -57,14 +56,9 @@ final class NamesAt {
                  (SELECT ordering FROM event_journal WHERE persistence_id = name ORDER BY sequence_number DESC LIMIT 1) END
           FROM names ORDER BY place""";
 
-    private static final String NAMED = "SELECT persistence_id FROM event_journal WHERE ordering = ANY(?)";
-
     private final Snapshot snapshot;
     private final long revision;
     private final String prefix;
-    private final KnownNames known;
-    private final long recentRows;
-    private final Lifetimes.Builder lifetimes = new Lifetimes.Builder();
     private final Set<String> found = new HashSet<>();
     private String last = "";
 
@@ -73,16 +67,11 @@ final class NamesAt {
 
     private long walked;
 
-    /**
-     * @param prefix how the names of the collection begin: {@code pods/default/}
-     * @param recentRows a revision is recent if at most so many rows follow it
-     */
-    NamesAt(Snapshot snapshot, long revision, String prefix, KnownNames known, long recentRows) {
+    /** @param prefix how the names of the collection begin: {@code pods/default/} */
+    NamesAt(Snapshot snapshot, long revision, String prefix) {
         this.snapshot = snapshot;
         this.revision = revision;
         this.prefix = prefix;
-        this.known = known;
-        this.recentRows = recentRows;
     }
 
     /**
@@ -90,18 +79,15 @@ final class NamesAt {
      *
      * @throws ApiException 504 if the collection has had too many names
      */
-    Set<String> find() throws SQLException {
-        Set<String> answered = known.find(prefix, revision);
-        if (answered != null) {
-            return answered;
-        }
-        Lifetimes remembered = known.find(prefix);
-        if (remembered != null && revision <= remembered.head()) {
-            addNames(remembered.at(revision));
-            return found;
-        }
+    Set<String> find(NameIndex index) throws SQLException {
         Set<String> live = new HashSet<>();
         snapshot.read(LIVE, List.of(prefix), row -> live.add(row.getString(1)));
+        Optional<Set<String>> indexed = index.find(snapshot, revision, prefix, live);
+        return indexed.isPresent() ? indexed.get() : search(live, RECENT_ROWS);
+    }
+
+    /** @param recentRows a revision is recent if at most so many rows follow it */
+    Set<String> search(Set<String> live, long recentRows) throws SQLException {
         // In the order of a language, the names of a collection do not follow each other.
         String range = StateAt.hasNamesInGroups(snapshot) ? prefix : "";
         last = range;
@@ -110,18 +96,8 @@ final class NamesAt {
         if (!walkToTheEnd(range, live, mostNames)) {
             found.addAll(live);
             addWritten();
-            known.keep(prefix, revision, found);
-        } else if (passed > FEW_NAMES && walked > 0 && walked <= known.mostNames()) {
-            known.keep(prefix, lifetimes.build(snapshot.extent().head()));
         }
         return found;
-    }
-
-    private void addNames(long[] rows) throws SQLException {
-        for (int from = 0; from < rows.length; from += NAMES_A_QUERY) {
-            long[] part = Arrays.copyOfRange(rows, from, Math.min(rows.length, from + NAMES_A_QUERY));
-            snapshot.read(NAMED, List.of(part), row -> found.add(row.getString(1)));
-        }
     }
 
     private void addWritten() throws SQLException {
@@ -158,9 +134,7 @@ final class NamesAt {
     }
 
     private void add(String name, long firstRow, long lastRow, boolean exists) {
-        if (++walked <= known.mostNames()) {
-            lifetimes.add(firstRow, lastRow, exists);
-        }
+        walked++;
         if (firstRow <= revision && (exists || lastRow > revision)) {
             found.add(name);
         }

@@ -41,7 +41,7 @@ class ITCollectionAt {
         try (TestNode node = new TestNode(TestSystem.local(database))) {
             ClusterHistory history = node.persistence().history();
             Random random = new Random(SEED);
-            KnownNames known = new KnownNames();
+            NameIndex index = new NameIndex();
             Set<ResourceKey> existing = new HashSet<>();
             createAndDeleteMany(node);
             for (int round = 0; round < (english ? 1 : 2); round++) {
@@ -49,10 +49,9 @@ class ITCollectionAt {
                 change(node, existing, random);
                 history.compact(before - 100);
                 for (long revision : List.of(before - 100, before + 1 + random.nextInt(59), before + 60)) {
-                    compare(node, revision, known);
+                    compare(node, revision, index);
                 }
             }
-            assertThat(known.find("configmaps/a/")).isNotNull();
         }
     }
 
@@ -81,7 +80,7 @@ class ITCollectionAt {
         }
     }
 
-    private static void compare(TestNode node, long revision, KnownNames known) throws SQLException {
+    private static void compare(TestNode node, long revision, NameIndex index) throws SQLException {
         ClusterHistory history = node.persistence().history();
         List<StoredObject> all = new ArrayList<>();
         history.state(revision, all::add);
@@ -97,11 +96,43 @@ class ITCollectionAt {
                 .map(object -> object.key().path())
                 .toList();
         try (Snapshot snapshot = node.persistence().reader().snapshot()) {
-            // No revision is recent: first the long walk, then its lifetimes.
-            for (int i = 0; i < 2; i++) {
-                assertThat(new NamesAt(snapshot, revision, "configmaps/a/", known, -1).find())
+            Set<String> live = new HashSet<>();
+            history.collection(
+                    snapshot.extent().head(),
+                    MAPS.inNamespace("a"),
+                    _ -> true,
+                    object -> live.add(object.key().path()));
+            assertThat(index.find(snapshot, revision, "configmaps/a/", live).orElseThrow())
+                    .containsExactlyInAnyOrderElementsOf(names);
+            for (long recentRows : List.of(-1L, NamesAt.RECENT_ROWS)) {
+                assertThat(new NamesAt(snapshot, revision, "configmaps/a/").search(live, recentRows))
                         .containsAll(names)
                         .hasSizeLessThanOrEqualTo(names.size() + 3);
+            }
+        }
+    }
+
+    @Test
+    void anIndexAheadOfTheSnapshotFindsNamesThatWereDeletedSince() throws SQLException {
+        try (TestNode node = new TestNode(TestSystem.local(TestDatabase.create()))) {
+            NameIndex index = new NameIndex();
+            List<ResourceKey> maps = List.of(Journals.map("gone"), Journals.map("again"));
+            Set<String> live = Set.of(maps.get(0).path(), maps.get(1).path());
+            maps.forEach(map -> node.put(map, "x"));
+            try (Snapshot older = node.persistence().reader().snapshot()) {
+                maps.forEach(node::delete);
+                node.put(maps.get(1), "y");
+                try (Snapshot newer = node.persistence().reader().snapshot()) {
+                    assertThat(index.step(newer)).isTrue();
+                }
+
+                assertThat(index.find(older, 2, "configmaps/", live)).contains(live);
+
+                node.persistence().history().compact(5);
+                try (Snapshot compacted = node.persistence().reader().snapshot()) {
+                    index.step(compacted);
+                }
+                assertThat(index.find(older, 2, "configmaps/", live)).isEmpty();
             }
         }
     }

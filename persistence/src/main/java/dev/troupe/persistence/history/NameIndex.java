@@ -1,0 +1,106 @@
+package dev.troupe.persistence.history;
+
+import dev.troupe.persistence.journal.EntrySerializer;
+import dev.troupe.persistence.journal.Parts;
+import dev.troupe.persistence.journal.Snapshot;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows the journal with its {@link Lifetimes}, so that a list of the past need not search the history. Thread-safe. */
+final class NameIndex {
+    /** To read so many rows takes about a tenth of a second. */
+    static final long ROWS_A_STEP = 50_000;
+
+    private static final int PARTS_OF_HEAP = 20;
+    private static final int NAMES_A_QUERY = 2_000;
+
+    private static final String ROWS = """
+        SELECT ordering, persistence_id, event_ser_id, substring(event_payload FROM 1 FOR 1) = 'D'::bytea
+          FROM event_journal WHERE ordering > ? ORDER BY ordering LIMIT ?""";
+
+    private static final String NAMED = "SELECT persistence_id FROM event_journal WHERE ordering = ANY(?)";
+
+    private final long mostDeleted;
+    private Lifetimes lifetimes;
+    private long compacted;
+    private volatile long position;
+
+    NameIndex() {
+        this(Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP / Lifetimes.BYTES_AN_OBJECT);
+    }
+
+    NameIndex(long mostDeleted) {
+        this.mostDeleted = mostDeleted;
+        this.lifetimes = new Lifetimes(mostDeleted);
+    }
+
+    /** The last revision that it has read. */
+    long position() {
+        return position;
+    }
+
+    /** Reads about {@link #ROWS_A_STEP} rows at most, and returns whether it has reached the snapshot's head. */
+    synchronized boolean step(Snapshot snapshot) throws SQLException {
+        if (snapshot.extent().compacted() > compacted) {
+            compacted = snapshot.extent().compacted();
+            if (compacted > position) { // deletions that it has not read may be gone
+                lifetimes = new Lifetimes(mostDeleted);
+                position = 0;
+            }
+            lifetimes.dropUpTo(compacted);
+        }
+        long[] rows = {0};
+        Parts.read(limit -> {
+            if (rows[0] >= ROWS_A_STEP || position >= snapshot.extent().head()) {
+                return 0;
+            }
+            rows[0] += limit;
+            return read(snapshot, limit);
+        });
+        return position >= snapshot.extent().head();
+    }
+
+    private int read(Snapshot snapshot, int limit) throws SQLException {
+        return snapshot.read(ROWS, List.of(position, limit), row -> {
+            long revision = row.getLong(1);
+            if (row.getInt(3) == EntrySerializer.IDENTIFIER) {
+                lifetimes.add(row.getString(2), revision, row.getBoolean(4));
+            }
+            position = revision;
+        });
+    }
+
+    /**
+     * All names of a collection that had an object at a revision, and perhaps a few others. Empty if the index is far
+     * behind, or has had no room for that time.
+     *
+     * @param live the names of the collection at the snapshot's head
+     */
+    Optional<Set<String>> find(Snapshot snapshot, long revision, String prefix, Set<String> live) throws SQLException {
+        Set<String> found = new HashSet<>();
+        long[] deletions;
+        synchronized (this) {
+            if (!step(snapshot) || revision < lifetimes.oldest()) {
+                return Optional.empty();
+            }
+            deletions = lifetimes.deletedAfter(revision, prefix);
+            for (String name : live) {
+                long since = lifetimes.existingSince(name);
+                // The index may be ahead of the snapshot, which then lacks the deletion of the name's former object.
+                if (since <= revision || since > snapshot.extent().head()) {
+                    found.add(name);
+                }
+            }
+        }
+        for (int from = 0; from < deletions.length; from += NAMES_A_QUERY) {
+            long[] part = Arrays.copyOfRange(deletions, from, Math.min(deletions.length, from + NAMES_A_QUERY));
+            snapshot.read(NAMED, List.of(part), row -> found.add(row.getString(1)));
+        }
+        found.removeIf(name -> !name.startsWith(prefix));
+        return Optional.of(found);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.troupe.persistence.history;
+
+import java.time.Duration;
+
+/**
+ * Leaves the processors to writes: a query during which something was written is followed by a pause for all queries. The
+ * first few need none, so that only clients that never stop are slowed down. Times are {@link System#nanoTime}s. Thread-safe.
+ */
+final class QueryPace {
+    /** Queries get about a tenth of the time. */
+    private static final int PAUSE_TO_QUERY = 9;
+
+    /** So a few writes slow queries down only a little. */
+    private static final long PAUSE_A_WRITE = Duration.ofMillis(50).toNanos();
+
+    /** So one long query does not stop the others. */
+    private static final long LONGEST_PAUSE = Duration.ofMillis(200).toNanos();
+
+    private static final long FREE_PAUSES = Duration.ofSeconds(2).toNanos();
+
+    private long pausedUntil;
+
+    QueryPace(long now) {
+        this.pausedUntil = now - FREE_PAUSES;
+    }
+
+    /** How many nanoseconds the next query must wait. */
+    synchronized long pause(long now) {
+        return Math.max(0, pausedUntil - now);
+    }
+
+    /** @param writes the number of revisions that were committed meanwhile */
+    synchronized void ran(long began, long now, long writes) {
+        long forWrites = Math.clamp(writes, 0, LONGEST_PAUSE / PAUSE_A_WRITE) * PAUSE_A_WRITE;
+        long owed = Math.max(pausedUntil - now, -FREE_PAUSES);
+        pausedUntil = now + owed + Math.min(PAUSE_TO_QUERY * (now - began), forWrites);
+    }
+}
