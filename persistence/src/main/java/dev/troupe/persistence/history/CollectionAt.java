@@ -53,8 +53,10 @@ final class CollectionAt {
     private final Snapshot snapshot;
     private final long revision;
     private final NameIndex index;
+    private final SearchedNames searched;
 
-    CollectionAt(Snapshot snapshot, long revision, NameIndex index) {
+    CollectionAt(Snapshot snapshot, long revision, NameIndex index, SearchedNames searched) {
+        this.searched = searched;
         this.index = index;
         this.snapshot = snapshot;
         this.revision = revision;
@@ -73,7 +75,7 @@ final class CollectionAt {
         }
         Set<String> names = namespace != null && name != null
                 ? Set.of(prefix + name)
-                : new NamesAt(snapshot, revision, prefix).find(index);
+                : new NamesAt(snapshot, revision, prefix).find(index, searched);
         read(
                 names.stream()
                         .map(ResourceKey::parse)

@@ -71,9 +71,10 @@ public final class JournalHistory implements ClusterHistory {
     private final HistorySettings settings;
     private final Compactor compactor;
     private final Readers readers = new Readers(READERS, WAITING_READERS, LONGEST_WAIT);
-    private final QueryPace pace = new QueryPace(System.nanoTime());
+    private final QueryPace sharedPace = new QueryPace(System.nanoTime());
     private final KeptSecrets kept;
     private final NameIndex names = new NameIndex();
+    private final SearchedNames searched = new SearchedNames();
     private volatile Replicas replicas = Replicas.NONE;
 
     /**
@@ -112,17 +113,17 @@ public final class JournalHistory implements ClusterHistory {
 
     @Override
     public JournalRange extent() {
-        return reading(Snapshot::extent);
+        return glance(Snapshot::extent);
     }
 
     @Override
     public Instant begins() {
-        return reading(snapshot -> index(snapshot).begins());
+        return glance(snapshot -> index(snapshot).begins());
     }
 
     @Override
     public long revisionAt(PointInTime moment) {
-        return reading(snapshot -> revisionAt(snapshot, moment));
+        return glance(snapshot -> revisionAt(snapshot, moment));
     }
 
     private static long revisionAt(Snapshot snapshot, PointInTime moment) throws SQLException {
@@ -155,14 +156,14 @@ public final class JournalHistory implements ClusterHistory {
             long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each) {
         reading(snapshot -> {
             requireState(snapshot, revision);
-            new CollectionAt(snapshot, revision, names).read(place, wanted, each);
+            new CollectionAt(snapshot, revision, names, searched).read(place, wanted, each);
             return snapshot.extent();
         });
     }
 
     @Override
     public Instant timeOf(long revision) {
-        return reading(snapshot -> {
+        return glance(snapshot -> {
             requireState(snapshot, revision);
             return index(snapshot).timeOf(revision);
         });
@@ -349,6 +350,15 @@ public final class JournalHistory implements ClusterHistory {
     }
 
     private <T> T reading(Reading<T> reading) {
+        return reading(sharedPace, reading);
+    }
+
+    /** For a few rows, which need not give way to writes. */
+    private <T> T glance(Reading<T> reading) {
+        return reading(new QueryPace(System.nanoTime()), reading);
+    }
+
+    private <T> T reading(QueryPace pace, Reading<T> reading) {
         replicas.catchUp();
         readers.enter();
         LockSupport.parkNanos(pace.pause(System.nanoTime()));

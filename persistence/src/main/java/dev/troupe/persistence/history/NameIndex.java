@@ -4,6 +4,7 @@ import dev.troupe.persistence.journal.EntrySerializer;
 import dev.troupe.persistence.journal.Parts;
 import dev.troupe.persistence.journal.Snapshot;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.Set;
 final class NameIndex {
     /** To read so many rows takes about a tenth of a second. */
     static final long ROWS_A_STEP = 50_000;
+
+    /** Queries wait for a step, also on a slow disk. */
+    private static final Duration LONGEST_STEP = Duration.ofSeconds(2);
 
     private static final int PARTS_OF_HEAP = 20;
     private static final int NAMES_A_QUERY = 2_000;
@@ -54,8 +58,10 @@ final class NameIndex {
             lifetimes.dropUpTo(compacted);
         }
         long[] rows = {0};
+        long began = System.nanoTime();
         Parts.read(limit -> {
-            if (rows[0] >= ROWS_A_STEP || position >= snapshot.extent().head()) {
+            boolean enough = rows[0] >= ROWS_A_STEP || System.nanoTime() - began > LONGEST_STEP.toNanos();
+            if (enough || position >= snapshot.extent().head()) {
                 return 0;
             }
             rows[0] += limit;
@@ -81,6 +87,9 @@ final class NameIndex {
      * @param live the names of the collection at the snapshot's head
      */
     Optional<Set<String>> find(Snapshot snapshot, long revision, String prefix, Set<String> live) throws SQLException {
+        if (snapshot.extent().head() - position > ROWS_A_STEP) {
+            return Optional.empty();
+        }
         Set<String> found = new HashSet<>();
         long[] deletions;
         synchronized (this) {

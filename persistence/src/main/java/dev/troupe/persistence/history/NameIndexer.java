@@ -36,12 +36,16 @@ public final class NameIndexer implements AutoCloseable {
     private void run() {
         try {
             boolean done = head.getAsLong() - index.position() < NameIndex.ROWS_A_STEP / 2;
-            while (!done && !Thread.currentThread().isInterrupted()) {
+            int steps = 0;
+            for (; !done && !Thread.currentThread().isInterrupted(); steps++) {
                 long began = System.nanoTime();
                 try (Snapshot snapshot = reader.snapshot()) {
                     done = index.step(snapshot);
                 }
                 LockSupport.parkNanos(System.nanoTime() - began); // leaves half of the time to writers
+            }
+            if (done && steps > 1) {
+                LOG.info("indexed the history up to revision {}", index.position());
             }
             failed = false;
         } catch (SQLException | RuntimeException e) {

@@ -79,11 +79,22 @@ final class NamesAt {
      *
      * @throws ApiException 504 if the collection has had too many names
      */
-    Set<String> find(NameIndex index) throws SQLException {
+    Set<String> find(NameIndex index, SearchedNames searched) throws SQLException {
+        Set<String> answered = searched.find(prefix, revision);
+        if (answered != null) {
+            return answered;
+        }
         Set<String> live = new HashSet<>();
         snapshot.read(LIVE, List.of(prefix), row -> live.add(row.getString(1)));
         Optional<Set<String>> indexed = index.find(snapshot, revision, prefix, live);
-        return indexed.isPresent() ? indexed.get() : search(live, RECENT_ROWS);
+        if (indexed.isPresent()) {
+            return indexed.get();
+        }
+        Set<String> names = search(live, RECENT_ROWS);
+        if (passed >= FEW_NAMES) {
+            searched.keep(prefix, revision, names);
+        }
+        return names;
     }
 
     /** @param recentRows a revision is recent if at most so many rows follow it */

@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,6 +41,9 @@ final class PastBenchmark implements Callable<Integer> {
     private static final int QUERIES_AT_ONCE = 10;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration POD_LIMIT = Duration.ofMinutes(2);
+    private static final Duration INDEX_LIMIT = Duration.ofMinutes(15);
+    private static final long SHORT_HISTORY = 300_000;
+    private static final Pattern INDEXED = Pattern.compile("indexed the history up to revision (\\d+)");
 
     @Option(names = "--rows", defaultValue = "1000000", description = "The rows of the longer history.")
     private int rows;
@@ -95,8 +99,8 @@ final class PastBenchmark implements Callable<Integer> {
         String line = "past rows=" + head(client) + ' ';
         // The node has just started. This runs its code once, and reads nothing of the measured namespaces.
         kubectl(cluster, recent, "team-6");
+        System.out.println(line + "indexed.s=" + awaitIndex(cluster, middle));
         for (String namespace : List.of("shop", "jobs")) {
-            // The recent moment comes first, because the other one leaves the lifetimes of all names in memory.
             for (long revision : List.of(recent, middle)) {
                 long[] pods = {0};
                 String list = "/troupe/at/" + revision + "/api/v1/namespaces/" + namespace + "/pods";
@@ -117,6 +121,21 @@ final class PastBenchmark implements Callable<Integer> {
                 + times("blameBusy", _ -> client.read("/troupe/blame" + object + "cm/" + map))
                 + ' '
                 + times("why", _ -> client.read("/troupe/why" + object + "pod/" + pod)));
+    }
+
+    /** Returns the seconds until the node has read its history. A short one is read by the first query, without a word. */
+    private static long awaitIndex(BenchCluster cluster, long revision) throws IOException {
+        long begin = System.nanoTime();
+        while (revision > SHORT_HISTORY
+                && INDEXED.matcher(Files.readString(cluster.data().resolve("node.log")))
+                        .results()
+                        .noneMatch(line -> Long.parseLong(line.group(1)) > revision)) {
+            if (System.nanoTime() - begin > INDEX_LIMIT.toNanos()) {
+                throw new IOException("the node has not indexed its history");
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return Duration.ofNanos(System.nanoTime() - begin).toSeconds();
     }
 
     /** The time of the first run, and the median of some more. */
