@@ -33,13 +33,41 @@ export async function* lines(body: ReadableStream<Uint8Array> | null): AsyncGene
   }
 }
 
-/** Reads the API as one user. The token is kept in memory only: a page that is loaded again asks for it again. */
-export class Api {
-  /** @param token empty for the client certificate that the browser shows */
-  constructor(private readonly token: string) {}
+/** The paths that the server also has for the past. */
+const HAS_PAST = /^\/(apis?|openapi)(\/|\?|$)/;
 
-  async get(path: string, signal?: AbortSignal): Promise<Response> {
-    return this.send(path, { signal: signal ?? null });
+/** Reads the API as one user, in the present or at one moment of the past. */
+export class Api {
+  /**
+   * @param token empty if a proxy or the browser's client certificate names the user
+   * @param past the path of a moment, such as `/troupe/at/4711@2026-12-01T17:50:00Z`; empty for the present
+   */
+  constructor(
+    private readonly token: string,
+    readonly past = "",
+  ) {}
+
+  /** The same user at a moment. Paths below `/troupe/` are not affected. */
+  at(past: string): Api {
+    return new Api(this.token, past);
+  }
+
+  async get(path: string, signal?: AbortSignal, accept = "application/json"): Promise<Response> {
+    return this.send(path, { signal: signal ?? null, headers: { Accept: accept } });
+  }
+
+  async json<T>(path: string, signal?: AbortSignal): Promise<T> {
+    return (await this.get(path, signal)).json();
+  }
+
+  async post(path: string, body: unknown): Promise<Response> {
+    return this.send(path, { method: "POST", body: JSON.stringify(body) });
+  }
+
+  /** Changes fields of an object with a JSON merge patch. */
+  async patch(path: string, patch: unknown): Promise<Response> {
+    const headers = { "Content-Type": "application/merge-patch+json" };
+    return this.send(`${path}?fieldManager=troupe-web-page`, { method: "PATCH", body: JSON.stringify(patch), headers });
   }
 
   /** Replaces an object, or only asks whether the server would do so. It refuses unknown fields. */
@@ -75,10 +103,11 @@ export class Api {
     return socket;
   }
 
-  private async send(path: string, request: RequestInit): Promise<Response> {
+  /** @throws Refusal unless the answer is a success */
+  async send(path: string, request: RequestInit): Promise<Response> {
     const headers = new Headers({ Accept: "application/json", "Content-Type": "application/json", ...request.headers });
     if (this.token !== "") headers.set("Authorization", `Bearer ${this.token}`);
-    const response = await fetch(path, { ...request, headers, cache: "no-store" });
+    const response = await fetch(HAS_PAST.test(path) ? this.past + path : path, { ...request, headers, cache: "no-store" });
     if (!response.ok) {
       const status = await response.json().catch(() => ({}));
       throw new Refusal(response.status, status.message ?? `the server answered with ${response.status}`);
@@ -134,7 +163,7 @@ export async function follow(
   kind: string,
   signal: AbortSignal,
   changed: (objects: Map<string, KubeObject>) => void,
-  failed: (reason: string | null) => void,
+  failed: (reason: string | null, failure?: unknown) => void,
 ): Promise<void> {
   const objects = new Map<string, KubeObject>();
   let revision = "";
@@ -149,8 +178,9 @@ export async function follow(
         changed(objects);
       }
       failed(null);
+      if (api.past !== "") return;
       wait = SHORTEST_PAUSE;
-      const query = `?watch=true&allowWatchBookmarks=true&resourceVersion=${revision}`;
+      const query = `${path.includes("?") ? "&" : "?"}watch=true&allowWatchBookmarks=true&resourceVersion=${revision}`;
       for await (const { type, object } of api.stream<WatchEvent>(path + query, signal)) {
         if (type === "ERROR") {
           revision = "";
@@ -166,7 +196,7 @@ export async function follow(
     } catch (failure) {
       if (signal.aborted) return;
       if (failure instanceof Refusal && failure.code === 410) revision = "";
-      failed(reason(failure));
+      failed(reason(failure), failure);
       await pause(pauseAfter(failure, wait), signal);
       wait = longer(wait);
     }

@@ -1,0 +1,7 @@
+export { Action } from "./action";
+export { Age } from "./age";
+export { Badge } from "./badge";
+export { Card } from "./card";
+export { Dialog } from "./dialog";
+export { Empty } from "./empty";
+export { Problem } from "./problem";
