@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { defineConfig, type Plugin } from "vite";
 
 const BLOCKED = /(\w+)\.setAttribute\("style",`\$\{\1\.getAttribute\("style"\)\|\|""\}\$\{(\w+)\};`\)/;
@@ -13,25 +12,35 @@ const terminalColours: Plugin = {
   },
 };
 
-/** Copies of Preact must contain its licence, which its files lack. */
-const licence: Plugin = {
-  name: "licence",
-  transform(code, id) {
-    if (!id.endsWith("/preact.mjs")) return null;
-    return `/*!\n${readFileSync("node_modules/preact/LICENSE", "utf8")}*/\n${code}`;
+/** The licences of all libraries in the build, which their copies must contain. */
+const LICENCES = "licences.txt";
+
+/** A jar cannot list a directory, so the server reads the names of the page's files from this one. */
+const fileList: Plugin = {
+  name: "file-list",
+  generateBundle: {
+    order: "post",
+    handler(_options, bundle) {
+      const names = [...new Set([...Object.keys(bundle), LICENCES])].sort();
+      this.emitFile({ type: "asset", fileName: "files.txt", source: `${names.join("\n")}\n` });
+    },
   },
 };
 
-// The result is committed, so that a build of Troupe needs no npm. It is not minified: changes of it stay readable, and
-// the page is small anyway.
+// The result is committed, so that a build of Troupe needs no npm. Names have no hashes, so that a change of the page
+// changes files and does not replace them.
 export default defineConfig({
   base: "./",
-  plugins: [terminalColours, licence],
+  plugins: [terminalColours, fileList],
   build: {
     outDir: "../api-server/src/main/resources/dev/troupe/apiserver/page",
     emptyOutDir: true,
-    minify: false,
-    cssMinify: false,
+    license: { fileName: LICENCES },
+    cssCodeSplit: false,
+    // Older targets would get light-dark() rewritten.
+    cssTarget: ["chrome123", "firefox120", "safari17.5"],
+    // The security policy allows no data: addresses.
+    assetsInlineLimit: 0,
     modulePreload: false,
     rolldownOptions: { output: { entryFileNames: "page.js", chunkFileNames: "[name].js", assetFileNames: "page[extname]" } },
   },

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { Api } from "./api";
+import { Api } from "../api/api";
 import { ending, execPath, message, refusal } from "./exec";
 
 afterEach(() => vi.unstubAllGlobals());

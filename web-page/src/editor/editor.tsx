@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from "preact/hooks";
 import { Action } from "./action";
-import { type Api, Refusal, reason, warnings } from "./api";
-import { type KubeObject, pathOf, title } from "./objects";
+import { type Api, Refusal, reason, warnings } from "../api/api";
+import { type KubeObject, pathOf, title } from "../api/objects";
 import { parseExactly, withoutOwners } from "./yaml";
 
 interface Edited {

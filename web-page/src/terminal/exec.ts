@@ -1,4 +1,4 @@
-import { type Api, Refusal, reason } from "./api";
+import { type Api, Refusal, reason } from "../api/api";
 
 /** The channels of Kubernetes' protocol for commands. Each message begins with the number of one. */
 export const STDIN = 0;

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Api } from "./api";
+import type { Api } from "../api/api";
 import { type LogChoice, readLog } from "./log";
-import { containers, type KubeObject, pathOf } from "./objects";
+import { containers, type KubeObject, pathOf } from "../api/objects";
 
 /** Lines are shown together this often. */
 const REDRAW_MILLIS = 250;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { KubeObject } from "./objects";
+import type { KubeObject } from "../api/objects";
 import { memory, quantity, usages, usageText } from "./usage";
 
 test("quantities are numbers with units", () => {

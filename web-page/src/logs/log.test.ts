@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { Api } from "./api";
-import { withoutWaiting } from "./fake-time";
+import { Api } from "../api/api";
+import { withoutWaiting } from "../api/fake-time";
 import { LogLines, readLog } from "./log";
 
 afterEach(() => vi.unstubAllGlobals());

@@ -1,4 +1,4 @@
-import { type Api, lines, longer, pause, pauseAfter, reason, SHORTEST_PAUSE } from "./api";
+import { type Api, lines, longer, pause, pauseAfter, reason, SHORTEST_PAUSE } from "../api/api";
 
 export interface LogChoice {
   container: string;

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Api } from "./api";
+import type { Api } from "../api/api";
 import { ending, execPath, PROTOCOL, RESULT, refusal } from "./exec";
 import { ContainerChoice } from "./log-view";
-import { containers, type KubeObject, pathOf } from "./objects";
+import { containers, type KubeObject, pathOf } from "../api/objects";
 import type { Screen } from "./terminal";
 
 /** Runs a command in one of a pod's containers. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { type Api, Refusal, reason } from "./api";
-import type { KubeObject } from "./objects";
+import { type Api, Refusal, reason } from "../api/api";
+import type { KubeObject } from "../api/objects";
 
 /** What a node or a pod uses. */
 export interface Usage {
