@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { type Dot, movesBetween } from "./placement";
+
+function dot(name: string, node: string, more: Partial<Dot> = {}): Dot {
+  return { uid: name, name, namespace: "shop", node, owner: "web", status: "Running", tone: "good", isLeaving: false, ...more };
+}
+
+const moves = (...args: Parameters<typeof movesBetween>) =>
+  movesBetween(...args).moves.map(({ from, to }) => `${from.name} ${to.name}`);
+
+test("a pod moves when its successor gets a node", () => {
+  const waiting = [dot("a", "one", { isLeaving: true }), dot("b", "")];
+  const { vacancies } = movesBetween([dot("a", "one")], waiting, [], 0);
+  expect(moves(waiting, [dot("b", "two")], vacancies, 1000)).toEqual(["a b"]);
+  expect(moves(waiting, [dot("b", "two")], vacancies, 61_000)).toEqual([]);
+});
+
+test("a successor on the same node, of another owner or of a finished pod is no move", () => {
+  expect(moves([dot("a", "one"), dot("b", "two")], [dot("c", "two")], [], 0)).toEqual([]);
+  expect(moves([dot("a", "one")], [dot("c", "two", { owner: "db" })], [], 0)).toEqual([]);
+  expect(moves([dot("a", "one")], [dot("a", "one", { isLeaving: true, tone: "done" }), dot("c", "two")], [], 0)).toEqual([]);
+});

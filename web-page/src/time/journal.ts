@@ -1,0 +1,66 @@
+import type { Api } from "../api/api";
+import { kindKey } from "../api/discovery";
+import type { ObjectProps } from "../api/objects";
+
+/** An object, as the routes below /troupe/ name it. */
+export interface Place {
+  /** as `kindKey` gives it */
+  resource: string;
+  namespace: string;
+  name: string;
+}
+
+export interface Author {
+  revision: number;
+  at: string;
+  user: string;
+  origin: "person" | "controller" | "node";
+}
+
+/** A line of /troupe/events. */
+export interface Change extends Place, Author {
+  facts: string[];
+  patch?: Record<string, unknown>;
+}
+
+/** A value is missing where the field is. */
+export interface FieldChange {
+  path: string;
+  before?: unknown;
+  after?: unknown;
+}
+
+export interface Extent {
+  head: number;
+  compacted: number;
+  begins: string;
+}
+
+/** Those that are empty or undefined are left out. */
+export type Parameters = Record<string, string | number | undefined>;
+
+/** Asks a route below /troupe/. Its first line describes the others. */
+export async function ask<Head, Line = never>(api: Api, route: string, parameters: Parameters, signal: AbortSignal) {
+  const given = Object.entries(parameters).flatMap(([key, value]) =>
+    value === undefined || value === "" ? [] : [[key, String(value)]],
+  );
+  const all: unknown[] = [];
+  for await (const line of api.stream(`/troupe/${route}?${new URLSearchParams(given)}`, signal)) all.push(line);
+  return { head: all[0] as Head, lines: all.slice(1) as Line[] };
+}
+
+/** `deployments/web`: without the group, which people rarely need. */
+export const nameOf = ({ resource, name }: Place) => `${resource.split(".")[0]}/${name}`;
+
+export const keyOf = ({ resource, namespace, name }: Place) => `${resource}/${namespace}/${name}`;
+
+/** The parameters that name one object. */
+export const about = ({ resource, namespace, name }: Place) => ({ object: `${resource}/${name}`, namespace });
+
+/** Controllers and nodes stand in brackets, as in `troupe blame`. */
+export const authorText = ({ user, origin }: Pick<Author, "user" | "origin">) =>
+  origin === "person" ? user : `(${user.split(":").at(-1)})`;
+
+export function placeOfObject({ kind, object: { metadata } }: ObjectProps): Place {
+  return { resource: kindKey(kind), namespace: metadata.namespace ?? "", name: metadata.name };
+}

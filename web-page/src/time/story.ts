@@ -1,0 +1,39 @@
+import type { Change } from "./journal";
+
+const BOOKKEEPING = /^metadata\.(managedFields|generation|resourceVersion|annotations\.kubectl\.kubernetes\.io\/last-applied)/;
+const MOST_FIELDS = 3;
+const LONGEST_VALUE = 40;
+/** One command writes its objects within this time of each other. */
+const BURST_GAP_MILLIS = 2000;
+
+function fieldsOf(value: unknown, path: string): string[] {
+  if (BOOKKEEPING.test(path)) return [];
+  if (value === null) return [`${path} removed`];
+  if (Array.isArray(value)) return [path];
+  if (typeof value !== "object") return [String(value).length > LONGEST_VALUE ? path : `${path} = ${value}`];
+  return Object.entries(value).flatMap(([key, inner]) => fieldsOf(inner, path === "" ? key : `${path}.${key}`));
+}
+
+/** What a change did, in a line. Its fields are named only where its facts say nothing. */
+export function summary({ facts, patch }: Pick<Change, "facts" | "patch">): string {
+  const told = facts.filter((fact) => !fact.startsWith("updated"));
+  if (told.length > 0) return told.join("; ");
+  const fields = fieldsOf(patch ?? {}, "");
+  const more = fields.length > MOST_FIELDS ? ` and ${fields.length - MOST_FIELDS} more` : "";
+  return fields.slice(0, MOST_FIELDS).join(", ") + more || "updated";
+}
+
+/** Changes that one user made in one go, the newest first. */
+export type Burst = [Change, ...Change[]];
+
+/** @param changes the newest first */
+export function bursts(changes: Change[]): Burst[] {
+  const all: Burst[] = [];
+  for (const change of changes) {
+    const burst = all.at(-1);
+    const later = burst?.at(-1);
+    if (later?.user === change.user && Date.parse(later.at) - Date.parse(change.at) <= BURST_GAP_MILLIS) burst?.push(change);
+    else all.push([change]);
+  }
+  return all;
+}

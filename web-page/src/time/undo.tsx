@@ -1,0 +1,152 @@
+import { useEffect, useState } from "preact/hooks";
+import { Refusal, reason } from "../api/api";
+import type { Tone } from "../api/health";
+import { useCluster } from "../shell/context";
+import { go } from "../shell/route";
+import { Action, Badge, Dialog, Empty, Problem } from "../ui";
+import { keyOf, nameOf, type Place } from "./journal";
+import { Fields } from "./parts";
+import { type UndoAnswer, type UndoOptions, type UndoStep, undoCommand } from "./undo-call";
+
+const ACTIONS: Record<UndoStep["action"], [Tone, string]> = {
+  create: ["good", "Create"],
+  update: ["busy", "Update"],
+  replace: ["bad", "Delete and create"],
+  delete: ["bad", "Delete"],
+};
+const NOTES: Record<UndoAnswer["notes"][number]["type"], [Tone, string]> = {
+  conflict: ["bad", "Conflict"],
+  lost: ["bad", "Cannot come back"],
+  left: ["done", "Left as it is"],
+};
+
+/** A button that opens the plan of an undo. @param about completes its name for screen readers */
+export function UndoButton({ options, label = "Undo", about = "" }: { options: UndoOptions; label?: string; about?: string }) {
+  // The list around the button goes on changing, also through the undo itself.
+  const [opened, setOpened] = useState<UndoOptions | null>(null);
+  return (
+    <>
+      <button type="button" class="undo-button" onClick={() => setOpened(options)}>
+        {label}…<span class="visually-hidden"> {about}</span>
+      </button>
+      {opened && <UndoDialog options={opened} onClose={() => setOpened(null)} />}
+    </>
+  );
+}
+
+/** Shows the plan that `troupe ui` makes, and has it written when the user confirms. */
+export function UndoDialog({ options, onClose }: { options: UndoOptions; onClose: () => void }) {
+  const { now, moment } = useCluster();
+  const [answer, setAnswer] = useState<UndoAnswer | null>(null);
+  const [problem, setProblem] = useState("");
+  const [isBusy, setBusy] = useState(true);
+  const [hasPlanner, setHasPlanner] = useState(true);
+  const call = async (confirmed?: string) => {
+    setBusy(true);
+    setProblem("");
+    try {
+      const next: UndoAnswer = await (await now.post("/ui/undo", { ...options, confirmed })).json();
+      setAnswer(next);
+      if (next.interrupted) setProblem(`The undo was interrupted: ${next.interrupted}`);
+      else if (confirmed && !next.written)
+        setProblem("Nothing was changed, because the plan is no longer the same. This is the new one.");
+    } catch (failure) {
+      // A control node knows no such path, and says so in one of these ways.
+      if (failure instanceof Refusal && [401, 403, 404, 405].includes(failure.code)) setHasPlanner(false);
+      else setProblem(confirmed ? `The undo may be unfinished: ${reason(failure)}` : reason(failure));
+    }
+    setBusy(false);
+  };
+  useEffect(() => void call(), []);
+  const steps = answer?.steps ?? [];
+  const done = steps.filter(({ result }) => result === "done").length;
+  const isFinished = answer?.written && done === steps.length;
+  const isRisky = steps.some(({ action, warnings }) => ACTIONS[action][0] === "bad" || warnings.length > 0);
+  return (
+    <Dialog title="Undo" onClose={onClose}>
+      <div class="undo">
+        {!hasPlanner && (
+          <p>
+            The plan of an undo is made on your machine. Open this page with <code>troupe ui</code> to undo here.
+          </p>
+        )}
+        {answer ? <Plan answer={answer} /> : isBusy && <Empty>Making the plan…</Empty>}
+        <Problem text={problem} />
+        <p role="status">{answer?.written ? `Undone: ${done} of ${steps.length}.` : answer && isBusy ? "Undoing…" : ""}</p>
+        {isFinished ? (
+          answer.reverse !== "" && <Command title="To undo this" command={answer.reverse} />
+        ) : (
+          <Command title={answer?.written ? "To finish it" : "In a terminal"} command={answer?.repeat ?? undoCommand(options)} />
+        )}
+        <div class="undo-buttons">
+          <button type="button" onClick={onClose}>
+            {answer && !answer.written && steps.length > 0 && !isBusy ? "Cancel" : "Done"}
+          </button>
+          {answer?.written && moment !== null && (
+            <Action
+              act={() => {
+                onClose();
+                go({ at: null, compare: null });
+              }}
+              can
+            >
+              Show the present
+            </Action>
+          )}
+          {answer && !answer.written && steps.length > 0 && (
+            <button
+              type="button"
+              class={isRisky ? "danger" : "primary"}
+              aria-disabled={isBusy}
+              onClick={() => isBusy || call(answer.plan)}
+            >
+              Undo {steps.length === 1 ? "1 object" : `${steps.length} objects`}
+            </button>
+          )}
+        </div>
+      </div>
+    </Dialog>
+  );
+}
+
+function Command({ title, command }: { title: string; command: string }) {
+  return (
+    <p class="undo-command">
+      <span class="muted">{title}:</span> <code>{command}</code>
+    </p>
+  );
+}
+
+const fullName = (place: Place) => nameOf(place) + (place.namespace && ` in ${place.namespace}`);
+
+function Plan({ answer: { steps, notes } }: { answer: UndoAnswer }) {
+  if (steps.length + notes.length === 0) return <p>There is nothing to undo.</p>;
+  return (
+    <ul class="time-list">
+      {notes.map((note) => (
+        <li key={keyOf(note) + note.message}>
+          <div class="time-row">
+            <Badge tone={NOTES[note.type][0]}>{NOTES[note.type][1]}</Badge> <b>{fullName(note)}</b>
+          </div>
+          <p>{note.message}</p>
+        </li>
+      ))}
+      {steps.map((step) => (
+        <li key={keyOf(step)}>
+          <div class="time-row">
+            <Badge tone={ACTIONS[step.action][0]}>{ACTIONS[step.action][1]}</Badge> <b>{fullName(step)}</b>
+            <span class="muted">undoes {step.users.join(", ")}</span>
+            {step.result !== "planned" && <Badge tone={step.result === "done" ? "good" : "bad"}>{step.result}</Badge>}
+          </div>
+          <Fields fields={step.fields} />
+          {step.warnings.map((warning) => (
+            <p key={warning} class="undo-warning">
+              {warning}
+            </p>
+          ))}
+          {step.message && <p>{step.message}</p>}
+        </li>
+      ))}
+    </ul>
+  );
+}

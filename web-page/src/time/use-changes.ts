@@ -1,0 +1,94 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { pause } from "../api/api";
+import { useCluster } from "../shell/context";
+import { ask, type Change, type Extent, type Parameters } from "./journal";
+import { type Answer, insist, refused } from "./use-answer";
+
+const POLL_MILLIS = 3000;
+const FIRST_REVISIONS = 2000;
+/** One search of all objects ends after this many revisions, and the user may ask for more. */
+const MOST_REVISIONS = 100_000;
+const MOST_KEPT = 5000;
+/** Operators write these all the time, with the origin of a person. */
+const NOISE = new Set(["events", "leases.coordination.k8s.io"]);
+
+export interface Changes extends Answer<Change[]> {
+  /** null if all are shown */
+  more: (() => void) | null;
+}
+
+/**
+ * The changes up to a moment or the present, the newest first. The server has no limit on their number, so this reads growing ranges
+ * of revisions backwards until it has enough.
+ */
+export function useChanges(filter: Parameters, page: number, upTo: Date | null): Changes {
+  const { now } = useCluster();
+  const subject = JSON.stringify(filter);
+  const [known, setKnown] = useState<Changes & { subject: string }>();
+  const readMore = useRef(() => {});
+  useEffect(() => {
+    const end = new AbortController();
+    let changes: Change[] = [];
+    let wanted = page;
+    let compacted = 0;
+    /** The revisions after `oldest` up to `newest` are read. */
+    let [oldest, newest] = [-1, -1];
+    const read = async (range: Parameters) => {
+      const { head, lines } = await ask<{ upTo: number }, Change>(now, "events", { ...filter, ...range }, end.signal);
+      return { last: head.upTo, found: lines.filter(({ resource }) => filter.object || !NOISE.has(resource)).reverse() };
+    };
+    const show = () => {
+      const more = oldest > compacted || changes.length > wanted ? () => readMore.current() : null;
+      setKnown({ subject, value: changes.slice(0, wanted), problem: "", forbidden: false, more });
+    };
+    const older = async () => {
+      const { head } = await ask<Extent>(now, "extent", {}, end.signal);
+      compacted = head.compacted;
+      if (newest < 0) {
+        newest = upTo
+          ? (await ask<{ revision: number }>(now, "at", { at: upTo.toISOString() }, end.signal)).head.revision
+          : head.head;
+        oldest = newest;
+      }
+      // The rows of one object have an index.
+      const limit = Math.max(compacted, filter.object ? 0 : oldest - MOST_REVISIONS);
+      for (let length = FIRST_REVISIONS; changes.length < wanted && oldest > limit; length *= 4) {
+        const after = Math.max(limit, oldest - length);
+        changes = changes.concat((await read({ from: after + 1, to: oldest })).found);
+        oldest = after;
+      }
+      show();
+    };
+    const newer = async () => {
+      // The revision after the newest would be refused, as one of the future.
+      const { last, found } = await read({ from: newest });
+      const added = found.filter(({ revision }) => revision > newest);
+      changes = added.concat(changes);
+      newest = Math.max(newest, last);
+      // A row must not leave the list while its undo is open.
+      wanted = Math.min(wanted + added.length, Math.max(wanted, 10 * page));
+      const dropped = changes.splice(Math.max(MOST_KEPT, wanted));
+      oldest = dropped[0]?.revision ?? oldest;
+      show();
+    };
+    const failed = (failure: unknown) =>
+      setKnown((last) => ({ subject, value: last?.subject === subject ? last.value : null, more: null, ...refused(failure) }));
+    let queue = Promise.resolve(true);
+    const inTurn = (step: () => Promise<void>) => {
+      queue = queue.then(() => insist(step, end.signal, failed));
+      return queue;
+    };
+    readMore.current = () => {
+      wanted += page;
+      void inTurn(older);
+    };
+    const follow = async () => {
+      for (let goesOn = await inTurn(older); goesOn; goesOn = (document.hidden && !end.signal.aborted) || (await inTurn(newer))) {
+        await pause(POLL_MILLIS, end.signal);
+      }
+    };
+    void (upTo ? inTurn(older) : follow());
+    return () => end.abort();
+  }, [now, subject, page, upTo?.getTime()]);
+  return known?.subject === subject ? known : { value: null, problem: "", forbidden: false, more: null };
+}
