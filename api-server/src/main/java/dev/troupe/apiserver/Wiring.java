@@ -23,6 +23,7 @@ import dev.troupe.apiserver.history.HistoryHandler;
 import dev.troupe.apiserver.history.HistoryParts;
 import dev.troupe.apiserver.history.HistoryRoute;
 import dev.troupe.apiserver.history.KeptRoute;
+import dev.troupe.apiserver.history.MarksRoute;
 import dev.troupe.apiserver.history.VersionsRoute;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
@@ -176,6 +177,7 @@ final class Wiring {
         routes.put("get blame", new BlameRoute(parts));
         routes.put("get kept", new KeptRoute(parts));
         routes.put("get versions", new VersionsRoute(parts));
+        routes.put("get marks", new MarksRoute(parts));
         routes.put("get why", new WhyRoute(parts, clients.logTails(ports.nodes(), ports.feed())));
         routes.put(
                 "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()));

@@ -19,6 +19,7 @@ public final class HistoryPaths {
             "get blame",
             "get kept",
             "get why",
+            "get marks",
             "get versions",
             "post plan",
             "post policy-trial");
