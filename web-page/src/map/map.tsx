@@ -6,7 +6,6 @@ import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
 import { go, objectHref, useRoute } from "../shell/route";
 import { timeText } from "../time/scale";
-import { useHoldPlay } from "../time/use-play";
 import { Badge, Card, Empty, Problem } from "../ui";
 import { NodePods } from "./node-pods";
 import { byNode, type Dot, dotOf } from "./placement";
@@ -20,13 +19,10 @@ const byName = new Intl.Collator("en", { numeric: true }).compare;
 
 /** The nodes with their pods. */
 export default function NodeMap() {
-  const { api, kinds, namespace, moment } = useCluster();
+  const { kinds, namespace, moment } = useCluster();
   const search = useRoute().query.q ?? "";
   const nodes = useList(kindByKey(kinds, "nodes"));
   const pods = useList(kindByKey(kinds, "pods"), { namespace });
-  // The pods of the last moment stay until those of the new one arrive.
-  const readWith = useMemo(() => api, [pods]);
-  useHoldPlay(readWith !== api || !pods.loaded);
   const dots = useMemo(() => pods.objects.map(dotOf), [pods.objects]);
   const element = useRef<HTMLDivElement>(null);
   const moves = useMoves(element, pods.loaded ? dots : null, moment);
