@@ -38,7 +38,7 @@ export function usageText(usage: Usage | undefined, { status }: KubeObject): str
   return `${cores(usage.cores)}${of(cpu, cores)} cores, ${memory(usage.bytes)}${of(all, memory)}`;
 }
 
-interface Metrics {
+export interface Metrics {
   metadata: { name: string; namespace?: string };
   usage?: { cpu: string; memory: string };
   containers?: { usage: { cpu: string; memory: string } }[];

@@ -1,108 +1,150 @@
-import { useCallback, useEffect, useState } from "preact/hooks";
-import { Action } from "./action";
-import { type Api, Refusal, reason, warnings } from "../api/api";
-import { type KubeObject, pathOf, title } from "../api/objects";
+import { useEffect, useState } from "preact/hooks";
+import { useAttempt } from "../actions/attempt";
+import { type Api, longer, pause, Refusal, reason, SHORTEST_PAUSE, warnings } from "../api/api";
+import { pathOf } from "../api/discovery";
+import { type ObjectProps, title } from "../api/objects";
+import { useCluster } from "../shell/context";
+import Diff from "../time/diff";
+import { Action, Dialog, Problem } from "../ui";
+import { Conflict } from "./conflict";
+import { useDraft } from "./drafts";
 import { parseExactly, withoutOwners } from "./yaml";
-
-interface Edited {
-  api: Api;
-  object: KubeObject;
-  drafts: Map<string, string>;
-}
+import { YamlField } from "./yaml-field";
 
 const yaml = async (response: Response) => withoutOwners(parseExactly(await response.text()));
 
-/** An object as YAML that can be changed. What is typed stays until it is saved or discarded. */
-export function Editor({ api, object, drafts }: Edited) {
-  const { uid } = object.metadata;
-  const path = pathOf(object);
-  const [text, setText] = useState(drafts.get(uid) ?? "");
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState("");
-  const [problem, setProblem] = useState("");
-  /** the object as it is now, after somebody else has changed it */
-  const [present, setPresent] = useState("");
-
-  /** Shows the result of requests. */
-  const attempt = useCallback(async (steps: () => Promise<string>) => {
-    setBusy(true);
-    setSaid("");
-    setProblem("");
-    setPresent("");
-    try {
-      setSaid(await steps());
-    } catch (failure) {
-      setProblem(reason(failure));
-      return failure;
-    } finally {
-      setBusy(false);
-    }
-  }, []);
-  const load = useCallback(
-    () =>
-      attempt(async () => {
-        setText(await yaml(await api.get(path)));
-        drafts.delete(uid);
-        return "";
-      }),
-    [api, path, uid, drafts, attempt],
-  );
+/** The text of an object, read again for each of its versions. The object of the page has lost digits of large numbers. */
+function useStored(api: Api, path: string, version: string) {
+  const [stored, setStored] = useState({ text: "", problem: "" });
   useEffect(() => {
-    if (drafts.has(uid)) setSaid("These changes are not saved yet.");
-    else void load();
-  }, [uid, drafts, load]);
+    const end = new AbortController();
+    const read = async () => {
+      for (let wait = SHORTEST_PAUSE; !end.signal.aborted; wait = longer(wait)) {
+        try {
+          return setStored({ text: await yaml(await api.get(path, end.signal)), problem: "" });
+        } catch (failure) {
+          if (end.signal.aborted) return;
+          setStored(({ text }) => ({ text, problem: reason(failure) }));
+          if (failure instanceof Refusal && failure.code < 500) return;
+          await pause(wait, end.signal);
+        }
+      }
+    };
+    void read();
+    return () => end.abort();
+  }, [api, path, version]);
+  return { ...stored, show: (text: string) => setStored({ text, problem: "" }) };
+}
 
-  const check = () => attempt(async () => ["The server accepts this.", ...warnings(await api.put(path, text, true))].join(" "));
-  const save = async () => {
-    const failure = await attempt(async () => {
-      const response = await api.put(path, text, false);
-      setText(await yaml(response));
-      drafts.delete(uid);
+/** An object as YAML that can be changed. What is typed stays until it is saved or discarded. */
+export default function Editor(props: ObjectProps) {
+  return <ObjectEditor key={pathOf(props.kind, props.object.metadata.namespace, props.object.metadata.name)} {...props} />;
+}
+
+function ObjectEditor({ kind, object }: ObjectProps) {
+  const { api, now, moment, can } = useCluster();
+  const { namespace, name, resourceVersion } = object.metadata;
+  const path = pathOf(kind, namespace, name);
+  const stored = useStored(api, path, resourceVersion);
+  const [kept, keep] = useDraft(path);
+  const { busy, said, problem, attempt, forget } = useAttempt();
+  /** the warnings of the server while the user looks at the changes */
+  const [review, setReview] = useState<string[] | null>(null);
+  /** the object as it is now, after somebody else has changed it */
+  const [theirs, setTheirs] = useState("");
+  const mayChange = moment === null && kind.verbs.includes("update") && can("update", kind, namespace);
+  const draft = moment === null ? kept : undefined;
+  const { base, text } = draft ?? { base: stored.text, text: stored.text };
+
+  const put = (onlyCheck: boolean, accepted: (response: Response) => Promise<string>) =>
+    attempt(async () => {
+      setTheirs("");
+      try {
+        return await accepted(await now.put(path, text, onlyCheck));
+      } catch (failure) {
+        setReview(null);
+        const present = failure instanceof Refusal && failure.code === 409 ? await yaml(await now.get(path)) : base;
+        if (present === base) throw failure;
+        setTheirs(present);
+        return "";
+      }
+    });
+  const check = () => put(true, async (response) => ["The server accepts this.", ...warnings(response)].join(" "));
+  const ask = () =>
+    put(true, async (response) => {
+      setReview(warnings(response));
+      return "";
+    });
+  const save = () =>
+    put(false, async (response) => {
+      stored.show(await yaml(response));
+      keep(null);
+      setReview(null);
       return ["Saved.", ...warnings(response)].join(" ");
     });
-    if (failure instanceof Refusal && failure.code === 409) {
-      setPresent(await api.get(path).then(yaml, reason));
-    }
+  const discard = () => {
+    keep(null);
+    setTheirs("");
+    forget();
   };
   const type = (typed: string) => {
-    setText(typed);
-    drafts.set(uid, typed);
+    keep({ base, text: typed });
+    if (said !== "") forget();
   };
+  const resolve = (resolved: string) => {
+    stored.show(theirs);
+    keep({ base: theirs, text: resolved });
+    setTheirs("");
+  };
+  const canAct = draft !== undefined && !busy;
   return (
-    <>
-      <textarea
-        aria-label={`YAML of ${object.kind} ${title(object)}`}
-        value={text}
-        readOnly={busy}
-        onInput={(event) => type(event.currentTarget.value)}
-        spellcheck={false}
-        autocapitalize="off"
-        autocomplete="off"
-        wrap="off"
-      />
-      <div class="choices">
-        <Action act={check} can={!busy}>
-          Check
-        </Action>
-        <Action act={save} can={!busy}>
-          Save
-        </Action>
-        <Action act={load} can={!busy}>
-          Discard changes
-        </Action>
-        <span role="status">{said}</span>
-      </div>
-      <p role="alert" class="problem">
-        {problem}
-      </p>
-      {present !== "" && (
-        <details open>
-          <summary>The object as it is now</summary>
-          <p>To replace it with your text, change the resourceVersion in your text to the one below.</p>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it */}
-          <pre tabIndex={0}>{present}</pre>
-        </details>
+    <div class="editor">
+      {mayChange ? (
+        <div class="toolbar">
+          <button type="button" class="primary" aria-disabled={!canAct} onClick={() => canAct && ask()}>
+            Review and save
+          </button>
+          <Action act={check} can={canAct}>
+            Check
+          </Action>
+          <Action act={discard} can={canAct}>
+            Discard changes
+          </Action>
+          <span role="status">{said || (draft ? "These changes are not saved yet." : "")}</span>
+          <span class="muted editor-keys">Ctrl+Space completes, Ctrl+F searches</span>
+        </div>
+      ) : (
+        <p class="muted">Read-only: {moment === null ? "you may not change this object." : "the past cannot be changed."}</p>
       )}
-    </>
+      <Problem text={problem || stored.problem} />
+      {draft && theirs !== "" && <Conflict draft={draft} theirs={theirs} resolve={resolve} />}
+      <YamlField
+        label={`YAML of ${kind.kind} ${title(object)}`}
+        text={text}
+        readOnly={!mayChange || busy || base === ""}
+        onInput={type}
+      />
+      {draft && review && (
+        <Dialog title={`Save ${kind.kind} ${name}?`} onClose={() => setReview(null)}>
+          <div class="editor-wide">
+            <p>The server accepts these changes.</p>
+            {review.map((warning) => (
+              <p key={warning} class="editor-warning">
+                {warning}
+              </p>
+            ))}
+            <Diff before={base} after={text} />
+          </div>
+          <div class="confirm-buttons">
+            <button type="button" onClick={() => setReview(null)}>
+              Cancel
+            </button>
+            <button type="button" class="primary" aria-disabled={busy} onClick={() => busy || save()}>
+              Save
+            </button>
+          </div>
+        </Dialog>
+      )}
+    </div>
   );
 }

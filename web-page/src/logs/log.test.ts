@@ -83,3 +83,22 @@ test("a log that is not followed is read once", async () => {
   );
   expect([requests, said]).toEqual([1, ["previous terminated container not found"]]);
 });
+
+test("a log that is polled holds no connection, repeats no line, and shows no error as a line", async () => {
+  const end = new AbortController();
+  const answers = ["2026-01-02T03:04:05.1Z a\n", "no such container\n", "2026-01-02T03:04:05.1Z a\n2026-01-02T03:04:06Z b\n"];
+  const follows: (string | null)[] = [];
+  vi.stubGlobal("fetch", async (path: string) => {
+    follows.push(new URL(path, "https://node").searchParams.get("follow"));
+    if (answers.length === 0) end.abort();
+    return new Response(answers.shift() ?? "");
+  });
+  const seen: string[] = [];
+  const said: (string | null)[] = [];
+  const add = (line: string) => seen.push(line);
+  const choice = { container: "c", previous: false, follow: true, lines: 10, pollMillis: 1000 };
+  await withoutWaiting(() => readLog(new Api(""), "/pod", choice, end.signal, add, (reason) => said.push(reason)));
+  expect(seen).toEqual(["a", "b"]);
+  expect(said).toEqual([null, null, "no such container", null, null]);
+  expect(follows).toEqual(["false", "false", "false", "false"]);
+});

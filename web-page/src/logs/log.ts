@@ -1,4 +1,4 @@
-import { type Api, lines, longer, pause, pauseAfter, reason, SHORTEST_PAUSE } from "../api/api";
+import { type Api, lines, longer, pause, pauseAfter, Refusal, reason, SHORTEST_PAUSE } from "../api/api";
 
 export interface LogChoice {
   container: string;
@@ -7,10 +7,12 @@ export interface LogChoice {
   follow: boolean;
   /** how many of the last lines to begin with */
   lines: number;
+  /** follows by asking again after this time, and holds no connection */
+  pollMillis?: number | undefined;
 }
 
 /** A time with up to nine digits after the second, as a text that sorts. */
-const sortable = (time: string) =>
+export const sortable = (time: string) =>
   Math.floor(Date.parse(time) / 1000) + (/\.\d+/.exec(time)?.[0] ?? ".").padEnd(".123456789".length, "0");
 
 /** Takes the times off a log's lines, and leaves out lines that come again when the log is read from its last line on. */
@@ -31,6 +33,8 @@ export class LogLines {
   take(line: string): string | null {
     const end = line.indexOf(" ");
     const time = line.slice(0, end);
+    // A node may send its own error in place of the log.
+    if (!/^\d{4}-\d\d-\d\dT/.test(time)) throw new Refusal(500, line);
     if (this.repeated >= 0) {
       const [next, last] = [sortable(time), sortable(this.time)];
       if (next < last || (next === last && this.repeated-- > 0)) return null;
@@ -54,14 +58,15 @@ export async function readLog(
   path: string,
   choice: LogChoice,
   signal: AbortSignal,
-  add: (line: string) => void,
+  add: (line: string, time: string) => void,
   failed: (reason: string | null) => void,
 ): Promise<void> {
   const known = new LogLines();
   let wait = SHORTEST_PAUSE;
   do {
-    const { container, previous, follow } = choice;
-    const query = new URLSearchParams({ container, previous: `${previous}`, follow: `${follow}`, timestamps: "true" });
+    const { container, previous, follow, pollMillis } = choice;
+    const holds = follow && pollMillis === undefined;
+    const query = new URLSearchParams({ container, previous: `${previous}`, follow: `${holds}`, timestamps: "true" });
     if (known.time === "") query.set("tailLines", `${choice.lines}`);
     else query.set("sinceTime", known.time);
     known.resume();
@@ -71,10 +76,10 @@ export async function readLog(
       for await (const line of lines(body)) {
         const text = known.take(line);
         if (text === null) continue;
-        add(text);
+        add(text, known.time);
         wait = SHORTEST_PAUSE;
       }
-      if (follow) await pause(wait, signal);
+      if (follow) await pause(pollMillis ?? wait, signal);
     } catch (failure) {
       if (signal.aborted) return;
       failed(reason(failure));

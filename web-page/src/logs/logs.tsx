@@ -1,136 +1,123 @@
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Api } from "../api/api";
-import { type LogChoice, readLog } from "./log";
-import { containers, type KubeObject, pathOf } from "../api/objects";
+import { useCallback, useMemo, useState } from "preact/hooks";
+import { kindByKey } from "../api/discovery";
+import { containers, type ObjectProps } from "../api/objects";
+import { useCluster } from "../shell/context";
+import { Action, Empty, Problem } from "../ui";
+import { finder } from "./lines";
+import { LogText } from "./log-text";
+import { usePodsOf } from "./pods-of";
+import { MOST_SOURCES, type Source, sourcesOf } from "./sources";
+import { useLines } from "./use-lines";
+import "./logs.css";
 
-/** Lines are shown together this often. */
-const REDRAW_MILLIS = 250;
-/** Older lines are dropped. */
-const MOST_LINES = 20_000;
 const AMOUNTS = [100, 1000, 10_000];
 
-/** Lines that were shown together. A screen reader reads only new parts. */
-interface Part {
-  id: number;
-  lines: string[];
+/** The log of a pod, or those of all pods of a workload in the order of their times. */
+export default function Logs({ kind, object }: ObjectProps) {
+  const { kinds, moment, can } = useCluster();
+  const pods = kindByKey(kinds, "pods");
+  if (moment !== null) return <Empty>The history has no logs. They exist only in the present.</Empty>;
+  if (!pods || !can("get", pods, object.metadata.namespace, "log")) return <Empty>You may not read these logs.</Empty>;
+  return <Reader key={object.metadata.uid} kind={kind} object={object} />;
 }
 
-function newest(parts: Part[]): Part[] {
-  let lines = 0;
-  const start = parts.findLastIndex((part) => {
-    lines += part.lines.length;
-    return lines > MOST_LINES;
-  });
-  return parts.slice(Math.min(start + 1, parts.length - 1));
-}
-
-function useLog(api: Api, pod: KubeObject, choice: LogChoice) {
-  const [parts, setParts] = useState<Part[]>([]);
-  const [problem, setProblem] = useState("");
-  const path = pathOf(pod);
-  useEffect(() => {
-    setParts([]);
-    setProblem("");
-    const end = new AbortController();
-    let fresh: string[] = [];
-    let id = 0;
-    const show = () => {
-      if (fresh.length === 0) return;
-      const part = { id: id++, lines: fresh.slice(-MOST_LINES) };
-      fresh = [];
-      setParts((now) => newest([...now, part]));
-    };
-    const timer = setInterval(show, REDRAW_MILLIS);
-    void readLog(
-      api,
-      path,
-      choice,
-      end.signal,
-      (line) => fresh.push(line),
-      (reason) => setProblem(reason ?? ""),
-    );
-    return () => {
-      end.abort();
-      clearInterval(timer);
-    };
-  }, [api, path, choice]);
-  return { parts, problem };
-}
-
-/** The log of one of a pod's containers. */
-export function Log({ api, pod }: { api: Api; pod: KubeObject }) {
-  const names = containers(pod);
-  const [choice, setChoice] = useState<LogChoice>({ container: names[0] ?? "", previous: false, follow: true, lines: 1000 });
-  const { parts, problem } = useLog(api, pod, choice);
-  const text = useRef<HTMLPreElement>(null);
-  const atEnd = useRef(true);
-  useLayoutEffect(() => {
-    if (parts.length > 0 && text.current && atEnd.current) text.current.scrollTop = text.current.scrollHeight;
-  }, [parts]);
-  const scrolled = ({ currentTarget: { scrollTop, clientHeight, scrollHeight } }: { currentTarget: HTMLElement }) => {
-    atEnd.current = scrollTop + clientHeight > scrollHeight - 10;
+function Reader({ kind, object }: ObjectProps) {
+  const { now } = useCluster();
+  const { name } = object.metadata;
+  const isPod = kind.kind === "Pod";
+  const pods = usePodsOf({ kind, object });
+  const names = useMemo(() => [...new Set(pods.objects.flatMap(containers))], [pods.objects]);
+  const [container, setContainer] = useState(isPod ? (names[0] ?? "") : "");
+  const [choice, setChoice] = useState({ previous: false, follow: true, lines: 1000 });
+  const [search, setSearch] = useState("");
+  const [showsTimes, setShowsTimes] = useState(false);
+  const [wraps, setWraps] = useState(true);
+  const all = useMemo(() => sourcesOf(pods.objects, container, choice.previous), [pods.objects, container, choice.previous]);
+  const sources = useMemo(() => all.slice(0, MOST_SOURCES), [all]);
+  const { lines, problem, isLoading } = useLines(now, sources, choice, container);
+  const find = useMemo(() => finder(search), [search]);
+  const found = useMemo(() => (find ? lines.filter(({ text }) => text.search(find) >= 0) : lines), [lines, find]);
+  const namesContainers = container === "" && names.length > 1;
+  const nameOf = useCallback(
+    (source: Source) => {
+      const pod = source.pod.startsWith(`${name}-`) ? source.pod.slice(name.length + 1) : source.pod;
+      return [...(isPod ? [] : [pod]), ...(namesContainers ? [source.container] : [])].join("/");
+    },
+    [name, isPod, namesContainers],
+  );
+  const download = () => {
+    const texts = found.map(({ time, source, text }) => `${time} ${source.pod}/${source.container} ${text}\n`);
+    const href = URL.createObjectURL(new Blob(texts, { type: "text/plain" }));
+    Object.assign(document.createElement("a"), { href, download: `${name}.log` }).click();
+    URL.revokeObjectURL(href);
+  };
+  const note = () => {
+    if (pods.forbidden) return "You may not list the pods.";
+    if (!pods.loaded || isLoading) return "Loading…";
+    if (lines.length > 0) return "No line matches.";
+    if (pods.objects.length === 0) return "There are no pods.";
+    if (sources.length > 0) return "No lines.";
+    return choice.previous ? "There is no previous run." : "No container has started yet.";
   };
   return (
-    <>
-      <div class="choices">
-        <ContainerChoice names={names} name={choice.container} choose={(container) => setChoice({ ...choice, container })} />
-        <label>
-          Last{" "}
-          <select value={choice.lines} onChange={(event) => setChoice({ ...choice, lines: Number(event.currentTarget.value) })}>
-            {AMOUNTS.map((amount) => (
-              <option key={amount} value={amount}>
-                {amount}
-              </option>
-            ))}
-          </select>{" "}
-          lines
-        </label>
-        <label>
-          <input
-            type="checkbox"
-            checked={choice.follow}
-            disabled={choice.previous}
-            onChange={(event) => setChoice({ ...choice, follow: event.currentTarget.checked })}
-          />{" "}
-          Follow
-        </label>
-        <label>
-          <input
-            type="checkbox"
-            checked={choice.previous}
-            onChange={({ currentTarget: { checked } }) => setChoice({ ...choice, previous: checked, follow: !checked })}
-          />{" "}
-          Previous run
-        </label>
+    <div class="logs">
+      <div class="toolbar">
+        <input
+          type="search"
+          aria-label="Search the log"
+          placeholder="Search the log"
+          value={search}
+          onInput={(event) => setSearch(event.currentTarget.value)}
+        />
+        <select aria-label="Container" value={container} onChange={(event) => setContainer(event.currentTarget.value)}>
+          {(!isPod || names.length > 1) && <option value="">All containers</option>}
+          {names.map((one) => (
+            <option key={one}>{one}</option>
+          ))}
+        </select>
+        <select
+          aria-label="Lines to begin with"
+          value={choice.lines}
+          onChange={(event) => setChoice({ ...choice, lines: Number(event.currentTarget.value) })}
+        >
+          {AMOUNTS.map((amount) => (
+            <option key={amount} value={amount}>{`Last ${amount} lines`}</option>
+          ))}
+        </select>
+        <Switch name="Follow" isOn={choice.follow} set={(follow) => setChoice({ ...choice, follow, previous: false })} />
+        <Switch
+          name="Previous run"
+          isOn={choice.previous}
+          set={(previous) => setChoice({ ...choice, previous, follow: !previous })}
+        />
+        <Switch name="Times" isOn={showsTimes} set={setShowsTimes} />
+        <Switch name="Wrap" isOn={wraps} set={setWraps} />
+        <Action act={download} can={found.length > 0}>
+          Download
+        </Action>
       </div>
-      <p role="status" class="problem">
-        {problem}
+      <Problem text={problem || pods.problem} />
+      <LogText
+        key={JSON.stringify([container, choice, search])}
+        label={`Log of ${container || name}`}
+        note={note()}
+        lines={found}
+        {...{ find, showsTimes, nameOf, wraps }}
+      />
+      <p class="muted">
+        {find && `${found.length} of `}
+        {lines.length} {lines.length === 1 ? "line" : "lines"}
+        {all.length > 1 && ` from ${sources.length} containers`}
+        {all.length > sources.length && `, the newest of ${all.length}`}
       </p>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it */}
-      <pre class="log" role="log" aria-label={`Log of ${choice.container}`} tabIndex={0} ref={text} onScroll={scrolled}>
-        {parts.map(({ id, lines }) => (
-          <span key={id}>{`${lines.join("\n")}\n`}</span>
-        ))}
-      </pre>
-    </>
+    </div>
   );
 }
 
-interface Choice {
-  names: string[];
-  name: string;
-  choose: (name: string) => void;
-}
-
-export function ContainerChoice({ names, name, choose }: Choice) {
+function Switch({ name, isOn, set }: { name: string; isOn: boolean; set: (isOn: boolean) => void }) {
   return (
     <label>
-      Container{" "}
-      <select value={name} onChange={(event) => choose(event.currentTarget.value)}>
-        {names.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
+      <input type="checkbox" checked={isOn} onChange={(event) => set(event.currentTarget.checked)} /> {name}
     </label>
   );
 }

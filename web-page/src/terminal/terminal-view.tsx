@@ -1,13 +1,24 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api } from "../api/api";
+import { pathOf } from "../api/discovery";
+import { containers, type ObjectProps } from "../api/objects";
+import { useCluster } from "../shell/context";
+import { Empty } from "../ui";
 import { ending, execPath, PROTOCOL, RESULT, refusal } from "./exec";
-import { ContainerChoice } from "./log-view";
-import { containers, type KubeObject, pathOf } from "../api/objects";
 import type { Screen } from "./terminal";
+import "./terminal.css";
 
 /** Runs a command in one of a pod's containers. */
-export function TerminalView({ api, pod }: { api: Api; pod: KubeObject }) {
-  const names = containers(pod);
+export default function TerminalView({ kind, object }: ObjectProps) {
+  const { moment, can } = useCluster();
+  if (moment !== null) return <Empty>A terminal exists only in the present.</Empty>;
+  if (!can("create", kind, object.metadata.namespace, "exec")) return <Empty>You may not run commands in this pod.</Empty>;
+  return <Commands key={object.metadata.uid} kind={kind} object={object} />;
+}
+
+function Commands({ kind, object }: ObjectProps) {
+  const { now } = useCluster();
+  const names = containers(object);
   const [container, setContainer] = useState(names[0] ?? "");
   const [command, setCommand] = useState("sh");
   /** that of the running command; a new object for each start */
@@ -17,23 +28,44 @@ export function TerminalView({ api, pod }: { api: Api; pod: KubeObject }) {
   const submit = (event: Event) => {
     event.preventDefault();
     setSaid("");
-    setSession({ path: execPath(pathOf(pod), container, command) });
+    setSession({ path: execPath(pathOf(kind, object.metadata.namespace, object.metadata.name), container, command) });
   };
   return (
-    <>
-      <form class="choices" onSubmit={submit}>
-        <ContainerChoice names={names} name={container} choose={setContainer} />
+    <div class="terminal-view">
+      <form class="toolbar" onSubmit={submit}>
         <label>
-          Command <input value={command} required onInput={(event) => setCommand(event.currentTarget.value)} spellcheck={false} />
+          Container{" "}
+          <select value={container} onChange={(event) => setContainer(event.currentTarget.value)}>
+            {names.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
         </label>
-        <button type="submit" ref={start}>
+        <label>
+          Command{" "}
+          <input
+            class="mono"
+            value={command}
+            required
+            onInput={(event) => setCommand(event.currentTarget.value)}
+            spellcheck={false}
+            autocapitalize="off"
+          />
+        </label>
+        <button type="submit" class="primary" ref={start}>
           Start
         </button>
-        <span>Ctrl+Shift+L leaves the terminal.</span>
+        <span class="muted">Ctrl+Shift+L leaves the terminal.</span>
+        <span role="status">{said}</span>
       </form>
-      <p role="status">{said}</p>
-      {session && <Session api={api} session={session} end={setSaid} leave={() => start.current?.focus()} />}
-    </>
+      <div class="terminal-frame">
+        {session ? (
+          <Session api={now} session={session} end={setSaid} leave={() => start.current?.focus()} />
+        ) : (
+          <p>Start runs the command in the container. It ends when you leave this tab.</p>
+        )}
+      </div>
+    </div>
   );
 }
 

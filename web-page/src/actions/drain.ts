@@ -1,0 +1,89 @@
+import { type Api, pause, Refusal, reason } from "../api/api";
+import type { KubeObject } from "../api/objects";
+
+/** What a drain does with a pod, and what is lost by that. */
+export interface Fate {
+  stays: boolean;
+  isLoss: boolean;
+  note: string;
+}
+
+/** The rules of `kubectl drain --ignore-daemonsets`. A loss is what it wants `--force` or `--delete-emptydir-data` for. */
+export function fateOf({ metadata, spec, status }: KubeObject): Fate {
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller);
+  if (metadata.annotations?.["kubernetes.io/config.mirror"]) return { stays: true, isLoss: false, note: "a static pod" };
+  if (status?.phase === "Succeeded" || status?.phase === "Failed") return { stays: false, isLoss: false, note: "has ended" };
+  if (owner?.kind === "DaemonSet") return { stays: true, isLoss: false, note: "of a DaemonSet" };
+  if (!owner) return { stays: false, isLoss: true, note: "nothing will replace it" };
+  const hasData = spec?.volumes?.some((volume) => "emptyDir" in volume) ?? false;
+  return { stays: false, isLoss: hasData, note: hasData ? "loses the data of its emptyDir" : "" };
+}
+
+export interface Eviction {
+  pod: KubeObject;
+  state: "Waiting" | "Blocked" | "Refused" | "Stopping" | "Gone";
+  /** the server's words, if it has refused */
+  why: string;
+}
+
+const ROUND_MILLIS = 2000;
+
+export async function podsOn(api: Api, node: string, signal: AbortSignal): Promise<KubeObject[]> {
+  const query = new URLSearchParams({ fieldSelector: `spec.nodeName=${node}` });
+  return (await api.json<{ items: KubeObject[] }>(`/api/v1/pods?${query}`, signal)).items;
+}
+
+async function evict(api: Api, pod: KubeObject): Promise<Eviction> {
+  const { namespace = "", name, uid } = pod.metadata;
+  const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { namespace, name } };
+  try {
+    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(name)}/eviction`;
+    await api.post(path, { ...eviction, deleteOptions: { preconditions: { uid } } });
+    return { pod, state: "Stopping", why: "" };
+  } catch (failure) {
+    if (!(failure instanceof Refusal)) throw failure;
+    if (failure.code === 404) return { pod, state: "Gone", why: "" };
+    return { pod, state: failure.code === 429 ? "Blocked" : "Refused", why: failure.message };
+  }
+}
+
+/**
+ * Evicts the pods of a cordoned node until they are gone, or until the signal. Evictions that are refused are repeated.
+ *
+ * @param acceptsLoss whether to evict pods that nothing replaces, or that have data
+ * @param report receives all evictions after each step, and why the cluster cannot be read
+ * @returns whether all are gone
+ */
+export async function drain(
+  api: Api,
+  node: string,
+  acceptsLoss: boolean,
+  signal: AbortSignal,
+  report: (evictions: Eviction[], problem: string) => void,
+): Promise<boolean> {
+  const all = new Map<string, Eviction>();
+  const tell = (problem = "") => report([...all.values()], problem);
+  while (!signal.aborted) {
+    try {
+      const pods = (await podsOn(api, node, signal)).filter((pod) => !fateOf(pod).stays);
+      const left = new Set(pods.map(({ metadata }) => metadata.uid));
+      for (const [uid, { pod }] of all) if (!left.has(uid)) all.set(uid, { pod, state: "Gone", why: "" });
+      for (const pod of pods) if (!all.has(pod.metadata.uid)) all.set(pod.metadata.uid, { pod, state: "Waiting", why: "" });
+      tell();
+      if (pods.length === 0) return true;
+      for (const pod of pods) {
+        const { uid, deletionTimestamp } = pod.metadata;
+        if (signal.aborted) return false;
+        if (deletionTimestamp) all.set(uid, { pod, state: "Stopping", why: "" });
+        else if (fateOf(pod).isLoss && !acceptsLoss) all.set(uid, { pod, state: "Refused", why: fateOf(pod).note });
+        else all.set(uid, await evict(api, pod));
+        tell();
+      }
+    } catch (failure) {
+      if (signal.aborted) return false;
+      tell(reason(failure));
+    }
+    if (!signal.aborted) await pause(ROUND_MILLIS, signal);
+  }
+  return false;
+}

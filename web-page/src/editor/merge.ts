@@ -1,0 +1,45 @@
+import { diffArrays } from "diff";
+
+/** Lines that replace those from `start` to before `end`. */
+interface Edit {
+  start: number;
+  end: number;
+  lines: string[];
+}
+
+function edits(base: string[], changed: string[]): Edit[] {
+  const all: Edit[] = [];
+  let line = 0;
+  for (const { added, removed, value } of diffArrays(base, changed)) {
+    const end = added ? line : line + value.length;
+    if (added || removed) {
+      const last = all.at(-1)?.end === line ? all.pop() : undefined;
+      all.push({ start: last?.start ?? line, end, lines: [...(last?.lines ?? []), ...(added ? value : [])] });
+    }
+    line = end;
+  }
+  return all;
+}
+
+/** A text with the changes of both sides; null if they changed the same lines in different ways. */
+export function merge(base: string, mine: string, theirs: string): string | null {
+  const lines = base.split("\n");
+  const all = [...edits(lines, mine.split("\n")), ...edits(lines, theirs.split("\n"))];
+  all.sort((a, b) => a.start - b.start || a.end - b.end);
+  const parts: string[][] = [];
+  let last: Edit | undefined;
+  for (const edit of all) {
+    if (JSON.stringify(edit) === JSON.stringify(last)) continue;
+    if (last && (edit.start < last.end || edit.start === last.start)) return null;
+    parts.push(lines.slice(last?.end ?? 0, edit.start), edit.lines);
+    last = edit;
+  }
+  return [...parts.flat(), ...lines.slice(last?.end ?? 0)].join("\n");
+}
+
+const VERSION = /^ {2}resourceVersion: .*$/m;
+
+/** A text with the resourceVersion of another, so that the server lets it replace that. */
+export function withVersionOf(text: string, other: string): string {
+  return text.replace(VERSION, (own) => VERSION.exec(other)?.[0] ?? own);
+}

@@ -1,0 +1,57 @@
+import { order } from "../api/objects";
+import type { Span } from "./ansi";
+import type { Source } from "./sources";
+
+export interface Line {
+  id: number;
+  source: Source;
+  time: string;
+  /** the time as a text that sorts */
+  rank: string;
+  /** without codes */
+  text: string;
+  spans: Span[];
+}
+
+export const MOST_LINES = 20_000;
+export const MOST_CHARACTERS = 5_000_000;
+const LONGEST_LINE = 16_000;
+
+/** The start of a line. It is a copy, since a slice would keep the whole text in memory. */
+export const clipped = (text: string) =>
+  text.length <= LONGEST_LINE
+    ? text
+    : `${[...text.slice(0, LONGEST_LINE)].join("")}… (${text.length - LONGEST_LINE} more characters)`;
+
+/** The lines of both in the order of their times, without the oldest if they are too many. */
+export function merged(known: Line[], fresh: Line[]): Line[] {
+  const all = known.concat(fresh).sort((a, b) => order(a.rank, b.rank));
+  let characters = 0;
+  const dropped = all.findLastIndex(({ text }, index) => {
+    characters += text.length;
+    return characters > MOST_CHARACTERS || all.length - index > MOST_LINES;
+  });
+  return all.slice(dropped + 1);
+}
+
+/** Finds a text in any case; null for an empty one. */
+export const finder = (text: string) => (text === "" ? null : new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "gi"));
+
+/** The spans of a line, split where matches begin and end. A match may cross a change of colour. */
+export function marked({ text, spans }: Pick<Line, "text" | "spans">, find: RegExp | null): (Span & { isMatch?: boolean })[] {
+  if (find === null) return spans;
+  const edges = [...text.matchAll(find)].flatMap((match) => [match.index, match.index + match[0].length]);
+  let position = 0;
+  let passed = 0;
+  return spans.flatMap((span) => {
+    const end = position + span.text.length;
+    const parts = [];
+    while (position < end) {
+      while ((edges[passed] ?? end) <= position) passed++;
+      const next = Math.min(end, edges[passed] ?? end);
+      parts.push({ ...span, text: text.slice(position, next), isMatch: passed % 2 === 1 });
+      position = next;
+    }
+    return parts;
+  });
+}

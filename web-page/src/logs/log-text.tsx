@@ -1,0 +1,117 @@
+import type { VNode } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { type Line, marked } from "./lines";
+import type { Source } from "./sources";
+
+/** So many lines are drawn at first, and so many more on request. */
+const PAGE = 1000;
+
+interface Look {
+  find: RegExp | null;
+  showsTimes: boolean;
+  /** what stands before the lines of a container; may be empty */
+  nameOf: (source: Source) => string;
+}
+
+const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "medium", hourCycle: "h23" });
+
+const hue = (text: string) => [...text].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0) * 47) % 360, 0);
+
+function draw(line: Line, { find, showsTimes, nameOf }: Look): VNode {
+  const name = nameOf(line.source);
+  return (
+    <div key={line.id}>
+      {showsTimes && <span class="muted" title={line.time}>{`${CLOCK.format(Date.parse(line.time) || 0)} `}</span>}
+      {name !== "" && (
+        <span class="ansi-colour" title={line.source.pod} style={{ "--colour": `oklch(0.6 0.12 ${hue(name)})` }}>
+          {`${name} `}
+        </span>
+      )}
+      {marked(line, find).map(({ text, colour, background, decorations, isMatch }, index) => {
+        if (isMatch) return <mark key={index}>{text}</mark>;
+        const styles = [...decorations, ...(colour ? ["colour"] : []), ...(background ? ["background"] : [])];
+        if (styles.length === 0) return text;
+        const classes = styles.map((style) => `ansi-${style}`).join(" ");
+        return (
+          <span key={index} class={classes} style={{ "--colour": colour, "--behind": background }}>
+            {text}
+          </span>
+        );
+      })}
+    </div>
+  );
+}
+
+interface Props extends Look {
+  label: string;
+  lines: Line[];
+  wraps: boolean;
+  /** shown while there are no lines */
+  note: string;
+}
+
+/** The newest lines of a log. They stand still while the user has scrolled away from the end. */
+export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }: Props) {
+  const [held, setHeld] = useState<Line[] | null>(null);
+  const [amount, setAmount] = useState(PAGE);
+  const box = useRef<HTMLDivElement>(null);
+  /** the distance from the end that is to stay when earlier lines appear */
+  const anchor = useRef<number | null>(null);
+  const top = useRef(0);
+  // Preact skips a node that it has seen before.
+  const drawn = useMemo(() => {
+    const known = new WeakMap<Line, VNode>();
+    return (line: Line) => {
+      const node = known.get(line) ?? draw(line, { find, showsTimes, nameOf });
+      known.set(line, node);
+      return node;
+    };
+  }, [find, showsTimes, nameOf]);
+  const all = held ?? lines;
+  useLayoutEffect(() => {
+    if (box.current === null || (held !== null && anchor.current === null)) return;
+    box.current.scrollTop = box.current.scrollHeight - (anchor.current ?? 0);
+    top.current = box.current.scrollTop;
+    anchor.current = null;
+  });
+  const resume = () => {
+    setHeld(null);
+    setAmount(PAGE);
+  };
+  const scrolled = ({ currentTarget: { scrollTop, clientHeight, scrollHeight } }: { currentTarget: HTMLElement }) => {
+    if (scrollTop + clientHeight > scrollHeight - 10) resume();
+    else if (scrollTop < top.current) setHeld(all);
+    top.current = scrollTop;
+  };
+  const showEarlier = () => {
+    anchor.current = box.current && box.current.scrollHeight - box.current.scrollTop;
+    setHeld(all);
+    setAmount(amount + PAGE);
+  };
+  return (
+    <div class="log-frame">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it */}
+      <div class={wraps ? "log-text wraps" : "log-text"} role="log" aria-label={label} tabIndex={0} ref={box} onScroll={scrolled}>
+        {all.length > amount && (
+          <button type="button" onClick={showEarlier}>
+            Show earlier lines ({all.length - amount} more)
+          </button>
+        )}
+        {all.length === 0 && <span class="muted">{note}</span>}
+        <div class="log-lines">{all.slice(-amount).map(drawn)}</div>
+      </div>
+      {held !== null && (
+        <button
+          type="button"
+          class="primary log-resume"
+          onClick={() => {
+            resume();
+            box.current?.focus();
+          }}
+        >
+          {held.at(-1) === lines.at(-1) ? "Go to the end" : "Show new lines"}
+        </button>
+      )}
+    </div>
+  );
+}

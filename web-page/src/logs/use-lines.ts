@@ -1,0 +1,98 @@
+import { useEffect, useMemo, useState } from "preact/hooks";
+import type { Api } from "../api/api";
+import { ansiReader } from "./ansi";
+import { clipped, type Line, MOST_CHARACTERS, MOST_LINES, merged } from "./lines";
+import { type LogChoice, readLog, sortable } from "./log";
+import type { Source } from "./sources";
+
+/** Lines are shown together this often. */
+const REDRAW_MILLIS = 250;
+/** Over HTTP/1.1, as behind `troupe ui`, a browser has six connections for all its tabs. Logs must not hold them. */
+const POLL_MILLIS = 1000;
+
+type Choice = Pick<LogChoice, "previous" | "follow" | "lines">;
+
+/** Reads the logs of a changing set of containers into one list. The lines of a pod stay when it goes. */
+class Collector {
+  lines: Line[] = [];
+  /** by the keys of the sources; empty for those that are read */
+  readonly problems = new Map<string, string>();
+  private readonly readers = new Map<string, AbortController>();
+  private readonly left = new Set<string>();
+  private fresh: Line[] = [];
+  private freshCharacters = 0;
+  private count = 0;
+  private hasChanged = false;
+
+  constructor(
+    private readonly api: Api,
+    private readonly choice: Choice,
+  ) {}
+
+  read(sources: Source[]): void {
+    for (const [key, reader] of this.readers) {
+      if (sources.some((source) => source.key === key)) continue;
+      reader.abort();
+      this.readers.delete(key);
+      this.problems.delete(key);
+      if (this.lines.some(({ source }) => source.key === key)) this.left.add(key);
+      this.hasChanged = true;
+    }
+    for (const source of sources) if (!this.readers.has(source.key)) this.start(source);
+  }
+
+  /** Whether there is something new to show. */
+  flush(): boolean {
+    if (this.fresh.length > 0) this.merge();
+    const { hasChanged } = this;
+    this.hasChanged = false;
+    return hasChanged;
+  }
+
+  private merge(): void {
+    this.lines = merged(this.lines, this.fresh);
+    this.fresh = [];
+    this.freshCharacters = 0;
+    this.hasChanged = true;
+  }
+
+  private start(source: Source): void {
+    const { key, namespace, pod, container } = source;
+    // A container that comes back among those that are read sends its last lines again.
+    if (this.left.delete(key)) this.lines = this.lines.filter((line) => line.source.key !== key);
+    const reader = new AbortController();
+    this.readers.set(key, reader);
+    const spansOf = ansiReader();
+    const add = (raw: string, time: string) => {
+      const spans = spansOf(clipped(raw));
+      const text = spans.map((span) => span.text).join("");
+      this.fresh.push({ id: this.count++, source, time, rank: sortable(time), text, spans });
+      this.freshCharacters += text.length;
+      // Timers of a hidden tab run seldom.
+      if (this.fresh.length > MOST_LINES || this.freshCharacters > MOST_CHARACTERS) this.merge();
+    };
+    const failed = (reason: string | null) => {
+      this.hasChanged ||= this.problems.get(key) !== (reason ?? "");
+      this.problems.set(key, reason ?? "");
+    };
+    const pollMillis = location.protocol === "https:" ? undefined : POLL_MILLIS;
+    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}`;
+    void readLog(this.api, path, { ...this.choice, container, pollMillis }, reader.signal, add, failed);
+  }
+}
+
+/** @param subject the lines begin anew when it changes */
+export function useLines(api: Api, sources: Source[], { previous, follow, lines }: Choice, subject: string) {
+  const collector = useMemo(() => new Collector(api, { previous, follow, lines }), [api, previous, follow, lines, subject]);
+  const [, setRedraws] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => collector.flush() && setRedraws((redraws) => redraws + 1), REDRAW_MILLIS);
+    return () => {
+      clearInterval(timer);
+      collector.read([]);
+    };
+  }, [collector]);
+  useEffect(() => collector.read(sources), [collector, sources]);
+  const problem = [...new Set(collector.problems.values())].filter((text) => text !== "").join("; ");
+  return { lines: collector.lines, problem, isLoading: collector.problems.size < sources.length };
+}
