@@ -1,11 +1,9 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { Api, follow, lines, warnings } from "./api";
-import { withoutWaiting } from "./fake-time";
+import { Api, lines, warnings } from "./api";
 
 afterEach(() => vi.unstubAllGlobals());
 
 const json = (value: unknown, code = 200) => new Response(JSON.stringify(value), { status: code });
-const pod = (uid: string, revision: string) => ({ metadata: { name: uid, uid, resourceVersion: revision } });
 
 test("lines may arrive in parts", async () => {
   const bytes = new TextEncoder().encode("größe\n\nzwei\nend");
@@ -25,52 +23,12 @@ test("a refusal has the server's words", async () => {
   await expect(new Api("t").get("/api/v1/pods")).rejects.toMatchObject({ code: 403, message: "pods is forbidden" });
 });
 
-test("a collection follows its changes, and is listed again when the watch is too old", async () => {
-  const end = new AbortController();
-  const answers = [
-    json({ items: [pod("a", "1"), pod("b", "2")], metadata: { resourceVersion: "2" } }),
-    new Response(
-      [
-        { type: "DELETED", object: pod("a", "3") },
-        { type: "ADDED", object: pod("c", "4") },
-        { type: "BOOKMARK", object: pod("", "7") },
-        { type: "ERROR", object: { code: 410, metadata: {} } },
-      ]
-        .map((event) => `${JSON.stringify(event)}\n`)
-        .join(""),
-    ),
-    json({ items: [pod("d", "9")], metadata: { resourceVersion: "9" } }),
-  ];
+test("only the API has a past", async () => {
   const asked: string[] = [];
-  vi.stubGlobal("fetch", async (path: string) => {
-    asked.push(path);
-    const answer = answers.shift();
-    if (answer) return answer;
-    end.abort();
-    throw new TypeError("network");
-  });
-  const seen: string[] = [];
-  const changed = (objects: Map<string, unknown>) => seen.push([...objects.keys()].join());
-  await withoutWaiting(() => follow(new Api(""), "/api/v1/pods", "Pod", end.signal, changed, () => {}));
-  expect(seen).toEqual(["a,b", "b", "b,c", "d"]);
-  expect(asked[1]).toContain("resourceVersion=2");
-  expect(asked[2]).toBe("/api/v1/pods");
-});
-
-test("a lost connection is reported, and the collection continues when it is back", async () => {
-  const end = new AbortController();
-  let requests = 0;
-  vi.stubGlobal("fetch", async () => {
-    requests++;
-    if (requests < 3) throw new TypeError("network");
-    if (requests === 3) return json({ items: [pod("a", "1")], metadata: { resourceVersion: "1" } });
-    end.abort();
-    return new Response("");
-  });
-  const said: (string | null)[] = [];
-  const failed = (reason: string | null) => said.push(reason);
-  await withoutWaiting(() => follow(new Api(""), "/api/v1/pods", "Pod", end.signal, () => {}, failed));
-  expect(said).toEqual(["no connection to the cluster", "no connection to the cluster", null]);
+  vi.stubGlobal("fetch", async (path: string) => json(asked.push(path)));
+  const then = new Api("").at("/troupe/at/7");
+  for (const path of ["/api", "/apis/apps/v1/deployments", "/troupe/extent"]) await then.get(path);
+  expect(asked).toEqual(["/troupe/at/7/api", "/troupe/at/7/apis/apps/v1/deployments", "/troupe/extent"]);
 });
 
 test("warnings are read from their header", () => {

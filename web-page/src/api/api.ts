@@ -1,5 +1,3 @@
-import type { KubeObject } from "./objects";
-
 /** An answer of the API that is no success, with its message. */
 export class Refusal extends Error {
   constructor(
@@ -87,8 +85,8 @@ export class Api {
   }
 
   /** The lines of a stream of JSON. */
-  async *stream<T>(path: string, signal: AbortSignal): AsyncGenerator<T> {
-    const response = await this.get(path, signal);
+  async *stream<T>(path: string, signal: AbortSignal, accept?: string): AsyncGenerator<T> {
+    const response = await this.get(path, signal, accept);
     for await (const line of lines(response.body)) {
       if (line !== "") yield JSON.parse(line);
     }
@@ -116,11 +114,6 @@ export class Api {
   }
 }
 
-interface WatchEvent {
-  type: "ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK" | "ERROR";
-  object: KubeObject;
-}
-
 export const SHORTEST_PAUSE = 1000;
 const LONGEST_PAUSE = 15_000;
 /** Roles change rarely. */
@@ -135,6 +128,9 @@ export function warnings(response: Response): string[] {
 /** Why a request has failed, in the server's words if it has answered. */
 export const reason = (failure: unknown) => (failure instanceof Refusal ? failure.message : "no connection to the cluster");
 
+/** Whether the cluster has not answered. A proxy in front of it says so with 502. */
+export const isLost = (failure: unknown) => !(failure instanceof Refusal) || failure.code === 502;
+
 /** How long to wait after a failure, if a pause of this length is due. */
 export const pauseAfter = (failure: unknown, wait: number) =>
   failure instanceof Refusal && failure.code === 403 ? FORBIDDEN_PAUSE : wait;
@@ -144,61 +140,11 @@ export const longer = (wait: number) => Math.min(2 * wait, LONGEST_PAUSE);
 
 export const pause = (millis: number, signal: AbortSignal) =>
   new Promise<void>((resolve) => {
-    const timer = setTimeout(resolve, millis);
-    signal.addEventListener("abort", () => {
+    const end = () => {
       clearTimeout(timer);
+      signal.removeEventListener("abort", end);
       resolve();
-    });
+    };
+    const timer = setTimeout(end, signal.aborted ? 0 : millis);
+    signal.addEventListener("abort", end);
   });
-
-/**
- * Follows a collection until the signal: lists it, and watches its changes. Continues by itself after failures.
- *
- * @param changed receives all objects after each change; the map stays the same
- * @param failed receives the reason while the collection cannot be read, and null when it can again
- */
-export async function follow(
-  api: Api,
-  path: string,
-  kind: string,
-  signal: AbortSignal,
-  changed: (objects: Map<string, KubeObject>) => void,
-  failed: (reason: string | null, failure?: unknown) => void,
-): Promise<void> {
-  const objects = new Map<string, KubeObject>();
-  let revision = "";
-  let wait = SHORTEST_PAUSE;
-  while (!signal.aborted) {
-    try {
-      if (revision === "") {
-        const list = await (await api.get(path, signal)).json();
-        objects.clear();
-        for (const item of list.items as KubeObject[]) objects.set(item.metadata.uid, { ...item, kind });
-        revision = list.metadata.resourceVersion;
-        changed(objects);
-      }
-      failed(null);
-      if (api.past !== "") return;
-      wait = SHORTEST_PAUSE;
-      const query = `${path.includes("?") ? "&" : "?"}watch=true&allowWatchBookmarks=true&resourceVersion=${revision}`;
-      for await (const { type, object } of api.stream<WatchEvent>(path + query, signal)) {
-        if (type === "ERROR") {
-          revision = "";
-          break;
-        }
-        revision = object.metadata.resourceVersion;
-        if (type === "BOOKMARK") continue;
-        if (type === "DELETED") objects.delete(object.metadata.uid);
-        else objects.set(object.metadata.uid, { ...object, kind });
-        changed(objects);
-      }
-      await pause(SHORTEST_PAUSE, signal); // the server has ended the watch, as it does from time to time
-    } catch (failure) {
-      if (signal.aborted) return;
-      if (failure instanceof Refusal && failure.code === 410) revision = "";
-      failed(reason(failure), failure);
-      await pause(pauseAfter(failure, wait), signal);
-      wait = longer(wait);
-    }
-  }
-}

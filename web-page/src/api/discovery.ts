@@ -10,6 +10,8 @@ export interface Kind {
   namespaced: boolean;
   verbs: string[];
   shortNames: string[];
+  /** such as `scale` */
+  subresources?: string[];
 }
 
 /** The name of a kind in links, as kubectl takes it: `pods`, `deployments.apps`. */
@@ -38,6 +40,7 @@ interface Resource {
   scope: string;
   verbs?: string[];
   shortNames?: string[];
+  subresources?: { subresource: string }[];
 }
 
 export interface Discovery {
@@ -50,11 +53,12 @@ export function kindsOf({ items }: Discovery): Kind[] {
   for (const { metadata, versions = [] } of items) {
     const group = metadata?.name ?? "";
     for (const { version, resources = [] } of versions) {
-      for (const { resource, responseKind, scope, verbs = [], shortNames = [] } of resources) {
+      for (const { resource, responseKind, scope, verbs = [], shortNames = [], subresources: below = [] } of resources) {
         const key = kindKey({ group, resource });
         if (kinds.has(key) || !responseKind?.kind) continue;
+        const subresources = below.map(({ subresource }) => subresource);
         const namespaced = scope === "Namespaced";
-        kinds.set(key, { group, version, resource, kind: responseKind.kind, namespaced, verbs, shortNames });
+        kinds.set(key, { group, version, resource, kind: responseKind.kind, namespaced, verbs, shortNames, subresources });
       }
     }
   }

@@ -5,7 +5,8 @@ export type Tone = "good" | "busy" | "bad" | "done" | "unknown";
 const GOOD = /^(Running|Ready|Active|Bound|Available|Established|Healthy|Normal|Approved(,Issued)?)$/;
 const DONE = /^(Completed?|Succeeded|Suspended|Released|SuccessCriteriaMet)$/;
 const BUSY = /^(Pending|ContainerCreating|PodInitializing|Terminating|Progressing|SchedulingGated|Warning|Init:\d+\/\d+)$/;
-const BAD = /Err|BackOff|Fail|NotReady|OOM|Evicted|Invalid|Lost|Unknown|Exceeded|ExitCode|Signal|Cannot|OutOf|Unschedulable|Denied/;
+const BAD =
+  /Err|BackOff|Fail|NotReady|OOM|Evicted|Invalid|Lost|Unknown|Exceeded|ExitCode|Signal|Cannot|OutOf|Unschedulable|Denied/;
 
 /** How a status, as kubectl prints it, should be coloured. */
 export function toneOf(status: string): Tone {
@@ -13,7 +14,8 @@ export function toneOf(status: string): Tone {
   if (BUSY.test(status) || status.includes("SchedulingDisabled")) return "busy";
   if (GOOD.test(status)) return "good";
   const [, ready, wanted] = /^(\d+)\/(\d+)( ready)?$/.exec(status) ?? [];
-  if (wanted !== undefined) return wanted === "0" ? "done" : Number(ready) >= Number(wanted) ? "good" : ready === "0" ? "bad" : "busy";
+  if (wanted !== undefined)
+    return wanted === "0" ? "done" : Number(ready) >= Number(wanted) ? "good" : ready === "0" ? "bad" : "busy";
   return DONE.test(status) ? "done" : "unknown";
 }
 

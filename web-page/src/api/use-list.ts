@@ -1,8 +1,10 @@
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { useCluster } from "../shell/context";
-import { type Api, follow, Refusal } from "./api";
+import type { Api } from "./api";
+import { type List, subscribe, UNREAD } from "./collections";
 import { type Kind, pathOf } from "./discovery";
-import type { KubeObject } from "./objects";
+
+export type { List };
 
 export interface ListOptions {
   /** all namespaces if it is missing or empty */
@@ -11,38 +13,30 @@ export interface ListOptions {
   fieldSelector?: string | undefined;
   /** by default that of the chosen moment */
   api?: Api | undefined;
+  /** the rows that the server prints, instead of whole objects. For one list of a view at most */
+  asTable?: boolean;
 }
 
-export interface List {
-  objects: KubeObject[];
-  loaded: boolean;
-  problem: string;
-  forbidden: boolean;
-}
+const FORBIDDEN: List = { ...UNREAD, loaded: true, forbidden: true };
 
-const UNREAD: List = { objects: [], loaded: false, problem: "", forbidden: false };
-
-/** The objects of a collection, which follow their changes in the present. Nothing is read without a kind. */
+/**
+ * The objects of a collection, which follow their changes in the present. Nothing is read without a kind, or without the right.
+ * When the moment changes, the objects stay until those of the new moment are there.
+ */
 export function useList(what: Kind | string | null | undefined, options: ListOptions = {}): List {
   const cluster = useCluster();
-  const api = options.api ?? cluster.api;
+  const { api = cluster.api, asTable = false, namespace = "" } = options;
   const query = new URLSearchParams();
   if (options.labelSelector) query.set("labelSelector", options.labelSelector);
   if (options.fieldSelector) query.set("fieldSelector", options.fieldSelector);
-  const base = typeof what === "string" ? what : what ? pathOf(what, options.namespace) : "";
+  const isForbidden = !!what && typeof what !== "string" && !cluster.can("list", what, namespace);
+  const base = !what || isForbidden ? "" : typeof what === "string" ? what : pathOf(what, namespace);
   const path = base && query.size > 0 ? `${base}?${query}` : base;
-  const kind = typeof what === "string" ? "" : (what?.kind ?? "");
-  const [list, setList] = useState(UNREAD);
-  useEffect(() => {
-    setList(UNREAD);
+  const [shown, setShown] = useState({ path, list: UNREAD });
+  useLayoutEffect(() => {
     if (path === "") return;
-    const end = new AbortController();
-    const changed = (all: Map<string, KubeObject>) => setList({ ...UNREAD, objects: [...all.values()], loaded: true });
-    void follow(api, path, kind, end.signal, changed, (reason, failure) => {
-      const forbidden = failure instanceof Refusal && failure.code === 403;
-      setList((now) => ({ ...now, loaded: true, forbidden, problem: forbidden ? "" : (reason ?? "") }));
-    });
-    return () => end.abort();
-  }, [api, path, kind]);
-  return list;
+    return subscribe(api, path, asTable, (list) => list.loaded && setShown({ path, list }));
+  }, [api, path, asTable]);
+  if (isForbidden) return FORBIDDEN;
+  return shown.path === path ? shown.list : UNREAD;
 }

@@ -1,0 +1,100 @@
+import { type Api, longer, pause, pauseAfter, Refusal, SHORTEST_PAUSE } from "./api";
+import { type KubeObject, title } from "./objects";
+import { type Watch, watchResponse, watchSocket } from "./watch";
+
+/** A column of a table as the server prints it. Those with a priority above 0 belong to `kubectl get -o wide`. */
+export interface Column {
+  name: string;
+  type: string;
+  description?: string;
+  priority?: number;
+}
+
+/** An object. From a table it has only its metadata, and the cells of its row. */
+export interface Row extends KubeObject {
+  cells?: unknown[];
+  /** when the cells were printed, in milliseconds */
+  printed?: number;
+}
+
+/** A list, a table or one object. */
+export interface Answer {
+  apiVersion?: string;
+  kind?: string;
+  metadata: { resourceVersion?: string };
+  items?: KubeObject[];
+  columnDefinitions?: Column[] | null;
+  rows?: { cells: unknown[]; object: KubeObject }[] | null;
+}
+
+export const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
+
+/** For those who may list a collection and cannot watch it. */
+const POLL_MILLIS = 10_000;
+
+export interface Follower {
+  /** receives all objects after each change; the map stays the same */
+  changed(objects: Map<string, Row>, columns: Column[]): void;
+  failed(failure: unknown): void;
+}
+
+function rowsOf(answer: Answer, isList: boolean): Row[] {
+  const printed = Date.now();
+  if (answer.kind === "Table") return (answer.rows ?? []).map(({ cells, object }) => ({ ...object, cells, printed }));
+  if (!isList) return [answer as KubeObject];
+  // The items of a list do not say what they are.
+  const type = { apiVersion: answer.apiVersion, kind: answer.kind?.replace(/List$/, "") ?? "" };
+  return (answer.items ?? []).map((item) => ({ ...type, ...item }));
+}
+
+/**
+ * Follows a collection until the signal: lists it, and in the present watches its changes. Continues by itself after failures.
+ *
+ * @param watch a WebSocket cannot ask for a table, because a page cannot choose its headers
+ */
+export async function follow(
+  api: Api,
+  path: string,
+  asTable: boolean,
+  signal: AbortSignal,
+  { changed, failed }: Follower,
+  watch: Watch = asTable ? watchResponse(TABLE) : watchSocket,
+): Promise<void> {
+  const objects = new Map<string, Row>();
+  let columns: Column[] = [];
+  let revision = "";
+  let wait = SHORTEST_PAUSE;
+  while (!signal.aborted) {
+    try {
+      if (revision === "") {
+        const list: Answer = await (await api.get(path, signal, asTable ? TABLE : undefined)).json();
+        if (signal.aborted) return;
+        objects.clear();
+        for (const row of rowsOf(list, true)) objects.set(title(row), row);
+        columns = list.columnDefinitions ?? [];
+        revision = list.metadata.resourceVersion || "0";
+        changed(objects, columns);
+        wait = SHORTEST_PAUSE;
+      }
+      if (api.past !== "") return;
+      const query = `${path.includes("?") ? "&" : "?"}watch=true&allowWatchBookmarks=true&resourceVersion=${revision}`;
+      await watch<Answer>(api, path + query, signal, ({ type, object }) => {
+        const rows = type === "ERROR" || type === "BOOKMARK" ? [] : rowsOf(object, false);
+        revision = type === "ERROR" ? "" : (object.metadata.resourceVersion ?? rows[0]?.metadata.resourceVersion ?? revision);
+        for (const row of rows) {
+          if (type === "DELETED") objects.delete(title(row));
+          else objects.set(title(row), row);
+        }
+        if (rows.length > 0) changed(objects, columns);
+      });
+      await pause(SHORTEST_PAUSE, signal); // the server has ended the watch, as it does from time to time
+    } catch (failure) {
+      if (signal.aborted) return;
+      const cannotWatch = revision !== "" && failure instanceof Refusal && [403, 405].includes(failure.code);
+      if (!cannotWatch) failed(failure);
+      revision = "";
+      await pause(cannotWatch ? POLL_MILLIS : pauseAfter(failure, wait), signal);
+      wait = longer(wait);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+import { nodeStatus, podStatus, podTone, type Tone, toneOf } from "./health";
+import { type Condition, type ContainerStatus, condition, type KubeObject } from "./objects";
+
+/** How an object is doing. */
+export interface Status {
+  text: string;
+  tone: Tone;
+  /** what the object says about the cause, if it is not well */
+  why: string;
+  since?: string | undefined;
+}
+
+const explained = (one: { reason?: string; message?: string } | undefined) => one?.message || one?.reason || "";
+
+/** Why a container does not work; empty if it does, or is only starting. */
+export function containerTrouble({ name, state = {}, lastState = {}, restartCount = 0 }: ContainerStatus): string {
+  const { waiting } = state;
+  const ended = state.terminated ?? (waiting?.reason === "CrashLoopBackOff" ? lastState.terminated : undefined);
+  if (ended === undefined) return waiting?.message ?? "";
+  if (!ended.exitCode && !waiting) return "";
+  const how = ended.reason === "OOMKilled" ? "ran out of memory" : `ended with exit code ${ended.exitCode ?? 0}`;
+  const restarts = restartCount === 0 ? "" : `, after ${restartCount} restart${restartCount === 1 ? "" : "s"}`;
+  return `The container ${name} ${how}${restarts}${ended.message ? `: ${ended.message}` : "."}`;
+}
+
+function ofPod(pod: KubeObject): Status {
+  const { initContainerStatuses = [], containerStatuses = [], message } = pod.status ?? {};
+  const tone = podTone(pod);
+  const unmet = [condition(pod, "PodScheduled"), condition(pod, "Ready")].find((one) => one && one.status !== "True");
+  const why = [...initContainerStatuses, ...containerStatuses].map(containerTrouble).find(Boolean) || message || explained(unmet);
+  const since = pod.metadata.deletionTimestamp ?? unmet?.lastTransitionTime ?? pod.metadata.creationTimestamp;
+  return { text: podStatus(pod), tone, why: tone === "good" || tone === "done" ? "" : why, since };
+}
+
+/** Whether a condition is good news. For some types, such as `MemoryPressure`, that is the status `False`. */
+export function conditionTone({ type, status, reason }: Condition): Tone {
+  if (reason === "PodCompleted" || type === "Suspended") return "done";
+  if (status !== "True" && status !== "False") return "busy";
+  const isAlarm = /Pressure|Unavailable|Fail|Degraded|Stalled|DisruptionTarget|Error|Denied|Limited|Terminating/.test(type);
+  return (status === "True") === isAlarm ? "bad" : "good";
+}
+
+function ofNode(node: KubeObject): Status {
+  const text = nodeStatus(node);
+  const ready = condition(node, "Ready");
+  if (toneOf(text) === "bad") return { text, tone: "bad", why: explained(ready), since: ready?.lastTransitionTime };
+  const alarm = node.status?.conditions?.find((one) => one.status === "True" && conditionTone(one) === "bad");
+  if (alarm) return { text: `${text},${alarm.type}`, tone: "bad", why: explained(alarm), since: alarm.lastTransitionTime };
+  return { text, tone: toneOf(text), why: node.spec?.unschedulable ? "The node is cordoned, and gets no new pods." : "" };
+}
+
+function ofWorkload(object: KubeObject, ready = 0, wanted = 1): Status {
+  const text = `${ready}/${wanted} ready`;
+  const progress = condition(object, "Progressing");
+  const failure = condition(object, "ReplicaFailure") ?? (progress?.status === "False" ? progress : undefined);
+  if (failure) return { text: `${text}, stuck`, tone: "bad", why: explained(failure), since: failure.lastTransitionTime };
+  const since = condition(object, "Available")?.lastTransitionTime ?? object.metadata.creationTimestamp;
+  const { replicas = 0, updatedReplicas = 0 } = object.status ?? {};
+  const isUpdating = object.kind === "Deployment" && updatedReplicas < replicas && toneOf(text) === "good";
+  return isUpdating ? { text: `${text}, updating`, tone: "busy", why: "", since } : { text, tone: toneOf(text), why: "", since };
+}
+
+function ofJob(job: KubeObject): Status {
+  const end = ["Failed", "Complete", "Suspended"].map((type) => condition(job, type)).find((one) => one?.status === "True");
+  const text = end?.type ?? "Running";
+  return { text, tone: toneOf(text), why: text === "Failed" ? explained(end) : "", since: end?.lastTransitionTime };
+}
+
+/** The status of an object of any kind; undefined if it has none. */
+export function statusOf(object: KubeObject): Status | undefined {
+  const { apiVersion, kind, metadata, spec, status } = object;
+  const builtIn = apiVersion?.includes(".") ? "" : kind;
+  if (builtIn === "Pod") return ofPod(object);
+  if (metadata.deletionTimestamp) return { text: "Terminating", tone: "busy", why: "", since: metadata.deletionTimestamp };
+  switch (builtIn) {
+    case "Node":
+      return ofNode(object);
+    case "Deployment":
+    case "StatefulSet":
+    case "ReplicaSet":
+    case "ReplicationController":
+      return ofWorkload(object, status?.readyReplicas, spec?.replicas);
+    case "DaemonSet":
+      return ofWorkload(object, status?.numberReady, status?.desiredNumberScheduled ?? 0);
+    case "Job":
+      return ofJob(object);
+    case "CronJob":
+      return spec?.suspend ? { text: "Suspended", tone: "done", why: "" } : undefined;
+  }
+  if (typeof status?.phase === "string") {
+    return { text: status.phase, tone: toneOf(status.phase), why: "", since: metadata.creationTimestamp };
+  }
+  const ready = condition(object, "Ready");
+  if (ready === undefined) return undefined;
+  return ready.status === "True"
+    ? { text: "Ready", tone: "good", why: "" }
+    : { text: "NotReady", tone: "bad", why: explained(ready) };
+}

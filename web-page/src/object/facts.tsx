@@ -1,0 +1,188 @@
+import type { ComponentChildren } from "preact";
+import { pathOf } from "../api/discovery";
+import { type Answer, TABLE } from "../api/follow";
+import { toneOf } from "../api/health";
+import type { Container, ContainerStatus, KubeObject, ObjectProps } from "../api/objects";
+import { conditionTone, containerTrouble } from "../api/status";
+import { useGet } from "../api/use-get";
+import { cellText } from "../lists/cells";
+import { useCluster } from "../shell/context";
+import { href, listPath } from "../shell/route";
+import { Age, Badge, Card } from "../ui";
+import { podSpecOf } from "./uses";
+
+function Fact({ name, children }: { name: string; children: ComponentChildren }) {
+  return children ? (
+    <>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </>
+  ) : null;
+}
+
+/** The header shows these, or another card. */
+const ELSEWHERE = /^(Name|Age|Status|Containers|Images)$/;
+
+/** What `kubectl get -o wide` says about an object, and its metadata. */
+export function Facts({ kind, object }: ObjectProps) {
+  const { api, can } = useCluster();
+  const { name, namespace, resourceVersion, creationTimestamp, labels = {}, annotations = {} } = object.metadata;
+  const path = can("get", kind, namespace) ? pathOf(kind, namespace, name) : "";
+  const { value: table } = useGet<Answer>(api, path, { accept: TABLE, version: resourceVersion, everyMillis: 15_000 });
+  const cells = (table?.columnDefinitions ?? [])
+    .map((column, index) => [column.name, cellText(table?.rows?.[0]?.cells[index])] as const)
+    .filter(([column, text]) => !ELSEWHERE.test(column) && text !== "<none>");
+  const taints = kind.kind === "Node" ? object.spec?.taints : undefined;
+  return (
+    <Card title="Details">
+      <dl class="facts">
+        <Fact name="Created">
+          {creationTimestamp && (
+            <>
+              {new Date(creationTimestamp).toLocaleString()}, <Age time={creationTimestamp} /> old
+            </>
+          )}
+        </Fact>
+        {cells.map(([column, text]) => (
+          <Fact key={column} name={column}>
+            {text}
+          </Fact>
+        ))}
+        <Fact name="Taints">
+          {taints?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`).join(", ")}
+        </Fact>
+        <Fact name="Labels">
+          {Object.keys(labels).length > 0 && (
+            <div class="chips">
+              {Object.entries(labels).map(([key, value]) => (
+                <a
+                  key={key}
+                  class="label-chip"
+                  href={href({ path: listPath(kind), labels: `${key}=${value}` })}
+                  title={`${key}=${value}`}
+                >
+                  {key}={value}
+                </a>
+              ))}
+            </div>
+          )}
+        </Fact>
+      </dl>
+      {Object.keys(annotations).length > 0 && (
+        <details class="annotations">
+          <summary>Annotations ({Object.keys(annotations).length})</summary>
+          <Texts texts={annotations} />
+        </details>
+      )}
+    </Card>
+  );
+}
+
+function Texts({ texts }: { texts: Record<string, string> }) {
+  return (
+    <dl class="texts">
+      {Object.entries(texts).map(([key, text]) => (
+        <Fact key={key} name={key}>
+          {text || " "}
+        </Fact>
+      ))}
+    </dl>
+  );
+}
+
+/** The content of a ConfigMap. Of a Secret only the keys, since others may see the screen. */
+export function Data({ object }: { object: KubeObject & { data?: Record<string, string> } }) {
+  const entries = Object.entries(object.data ?? {});
+  if (entries.length === 0) return null;
+  const hidden = entries.map(([key, base64]) => [key, `${Math.floor((base64.replaceAll("=", "").length * 3) / 4)} bytes`]);
+  return (
+    <Card title="Data">
+      <Texts texts={Object.fromEntries(object.kind === "Secret" ? hidden : entries)} />
+    </Card>
+  );
+}
+
+export function Conditions({ object }: { object: KubeObject }) {
+  const all = object.status?.conditions;
+  if (!Array.isArray(all) || all.length === 0) return null;
+  return (
+    <Card title="Conditions">
+      <ul class="entries">
+        {all.map((one) => (
+          <li key={one.type}>
+            <div class="entry-head">
+              <span>{one.type}</span>
+              <Badge tone={conditionTone(one)}>{String(one.status)}</Badge>
+              <span class="muted">{one.reason}</span>
+              <span class="entry-end">
+                <Age time={one.lastTransitionTime} />
+              </span>
+            </div>
+            {one.message && conditionTone(one) !== "good" && <p class="entry-text">{one.message}</p>}
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}
+
+const amounts = (all: Record<string, string> = {}) =>
+  Object.entries(all)
+    .map((pair) => pair.join(" "))
+    .join(", ");
+
+function ContainerEntry({
+  container,
+  status,
+  sort,
+}: {
+  container: Container;
+  status: ContainerStatus | undefined;
+  sort: string;
+}) {
+  const { waiting, terminated, running } = status?.state ?? {};
+  const state = running ? (status?.ready || sort ? "Running" : "NotReady") : (waiting?.reason ?? terminated?.reason);
+  const trouble = status && containerTrouble(status);
+  return (
+    <li>
+      <div class="entry-head">
+        <strong>{container.name}</strong>
+        <span class="muted">{sort}</span>
+        {state && <Badge tone={toneOf(state)}>{state}</Badge>}
+        <span class="entry-end">
+          <Age time={running?.startedAt ?? terminated?.finishedAt} />
+        </span>
+      </div>
+      <dl class="facts">
+        <Fact name="Image">{container.image}</Fact>
+        <Fact name="Ports">
+          {container.ports?.map(({ containerPort, protocol = "TCP" }) => `${containerPort}/${protocol}`).join(", ")}
+        </Fact>
+        <Fact name="Requests">{amounts(container.resources?.requests)}</Fact>
+        <Fact name="Limits">{amounts(container.resources?.limits)}</Fact>
+        <Fact name="Restarts">{status?.restartCount}</Fact>
+        <Fact name="Problem">{trouble}</Fact>
+      </dl>
+    </li>
+  );
+}
+
+/** The containers of a pod, or those that a workload's pods get. */
+export function Containers({ object }: { object: KubeObject }) {
+  const spec = podSpecOf(object);
+  if (spec === undefined) return null;
+  const { initContainerStatuses, containerStatuses, ephemeralContainerStatuses } = object.status ?? {};
+  const entries = (sort: string, containers: Container[] = [], statuses: ContainerStatus[] = []) =>
+    containers.map((one) => (
+      <ContainerEntry key={one.name} container={one} sort={sort} status={statuses.find(({ name }) => name === one.name)} />
+    ));
+  return (
+    <Card title="Containers">
+      <ul class="entries">
+        {entries("init", spec.initContainers, initContainerStatuses)}
+        {entries("", spec.containers, containerStatuses)}
+        {entries("ephemeral", spec.ephemeralContainers, ephemeralContainerStatuses)}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,47 @@
+import type { Tone } from "../api/health";
+import { useGet } from "../api/use-get";
+import { useCluster } from "../shell/context";
+import { Badge, Card } from "../ui";
+import { ObjectLink } from "../ui/object-link";
+
+/** The control nodes that replicate the journal. */
+export interface Members {
+  /** negative if the cluster has stopped */
+  failuresTolerated: number;
+  members: { name: string; role: string; answers: boolean; lag?: number | null }[];
+}
+
+const PATH = "/troupe/members";
+
+/** Undefined in the past, without the right, and for a cluster that keeps its journal in a database of its own. */
+export function useMembers(): Members | undefined {
+  const { now, moment, canRead } = useCluster();
+  const { value } = useGet<Members>(now, moment === null && canRead(PATH) ? PATH : "", { everyMillis: 5000 });
+  return value?.members?.length ? value : undefined;
+}
+
+function safety({ failuresTolerated: count }: Members): string {
+  if (count < 0) return "Has no majority, and cannot write";
+  return count === 0 ? "Stops if a voter fails" : `Survives the loss of ${count} control node${count === 1 ? "" : "s"}`;
+}
+
+function state({ answers, lag }: Members["members"][number]): [Tone, string] {
+  if (!answers) return ["bad", "does not answer"];
+  return lag ? ["busy", `${lag} revision${lag === 1 ? "" : "s"} behind`] : ["good", lag === 0 ? "up to date" : "answers"];
+}
+
+export function ControlPlane({ members }: { members: Members }) {
+  return (
+    <Card title="Control plane" aside={<span class="muted">{safety(members)}</span>}>
+      <ul class="entries">
+        {members.members.map((member) => (
+          <li key={member.name} class="entry-head">
+            <ObjectLink to={{ kind: "Node", name: member.name }} />
+            <Badge tone={state(member)[0]}>{state(member)[1]}</Badge>
+            <span class="entry-end">{member.role}</span>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,142 @@
+import "./overview.css";
+import { useMemo } from "preact/hooks";
+import { kindByKey } from "../api/discovery";
+import type { Tone } from "../api/health";
+import type { KubeObject } from "../api/objects";
+import { statusOf } from "../api/status";
+import { type List, useList } from "../api/use-list";
+import { EventList } from "../object/events";
+import { useCluster } from "../shell/context";
+import { href, listPath } from "../shell/route";
+import { View } from "../shell/view";
+import RecentChanges from "../time/recent-changes";
+import { Card, Problem } from "../ui";
+import { useClock } from "../ui/age";
+import { Icon } from "../ui/icon";
+import { Boundary } from "../ui/lazy";
+import { ControlPlane, useMembers } from "./members";
+import { Nodes } from "./nodes";
+import { TroubleList } from "./trouble-list";
+import { troubles } from "./troubles";
+
+function useKind(key: string, fieldSelector?: string): List {
+  const { kinds, namespace } = useCluster();
+  return useList(kindByKey(kinds, key), { namespace, fieldSelector });
+}
+
+const WORDS: [Tone, string][] = [
+  ["bad", "failing"],
+  ["busy", "waiting"],
+  ["good", "well"],
+  ["done", "done"],
+];
+
+/** How many objects of a kind there are, and how they are doing. */
+function Tile({ name, kind, list, sort }: { name: string; kind: string; list: List; sort?: string }) {
+  const counts = useMemo(() => Map.groupBy(list.objects, (one: KubeObject) => statusOf(one)?.tone), [list.objects]);
+  if (list.objects.length === 0) return null;
+  const parts = WORDS.map(([tone, word]) => ({ tone, word, count: counts.get(tone)?.length ?? 0 })).filter(({ count }) => count);
+  return (
+    <a class="card tile" href={href({ path: listPath(kind), sort })}>
+      <span class="tile-name">{name}</span> <strong>{list.objects.length}</strong>
+      <span class="tile-bar">
+        {parts.map(({ tone, count }) => (
+          <span key={tone} class={tone} style={{ flexGrow: String(count) }} />
+        ))}
+      </span>
+      <span class="tile-parts">
+        {parts.map(({ tone, word, count }) => (
+          <span key={tone} class={tone}>
+            {count} {word}{" "}
+          </span>
+        ))}
+      </span>
+    </a>
+  );
+}
+
+function Verdict({ tone, children }: { tone: Tone; children: string }) {
+  return (
+    <p class={`verdict ${tone}`} role="status">
+      {tone !== "unknown" && <Icon name={tone === "good" ? "check" : "warning"} />} {children}
+    </p>
+  );
+}
+
+/** The first screen: is anything wrong? */
+export function Overview() {
+  const { namespace, moment, canRead } = useCluster();
+  const now = useClock(5000);
+  const nodes = useKind("nodes");
+  const pods = useKind("pods");
+  const deployments = useKind("deployments.apps");
+  const statefulSets = useKind("statefulsets.apps");
+  const daemonSets = useKind("daemonsets.apps");
+  const jobs = useKind("jobs.batch");
+  const claims = useKind("persistentvolumeclaims");
+  const warnings = useKind("events", "type=Warning");
+  const members = useMembers();
+  const others = [nodes, deployments, statefulSets, daemonSets, jobs, claims];
+  const lists = [pods, ...others];
+  const found = troubles(
+    pods.objects,
+    others.flatMap(({ objects }) => objects),
+    warnings.objects,
+    now,
+  );
+  const silent = members?.members.filter(({ answers }) => !answers).length ?? 0;
+  const problems = [...new Set(lists.map(({ problem }) => problem))].filter(Boolean);
+
+  const verdict = (): [Tone, string] => {
+    const where = namespace ? ` in ${namespace}` : "";
+    if (lists.some(({ loaded }) => !loaded)) return ["unknown", "Loading…"];
+    const count = found.length + silent;
+    const tone = silent > 0 || found[0]?.tone === "bad" ? "bad" : "busy";
+    if (count > 0) return [tone, `${count} problem${count === 1 ? "" : "s"}`];
+    if (pods.forbidden) return ["unknown", `You may not list pods${where || " in all namespaces. Enter one at the top"}.`];
+    return problems.length > 0
+      ? ["unknown", "Not all could be read"]
+      : ["good", `Nothing ${moment ? "was" : "is"} wrong${where}`];
+  };
+  const [tone, text] = verdict();
+  return (
+    <View title="Overview" aside={<Verdict tone={tone}>{text}</Verdict>}>
+      {problems.map((problem) => (
+        <Problem key={problem} text={problem} />
+      ))}
+      <div class="tiles">
+        <Tile name="Nodes" kind="nodes" list={nodes} sort="Status" />
+        <Tile name="Pods" kind="pods" list={pods} sort="Status" />
+        <Tile name="Deployments" kind="deployments.apps" list={deployments} sort="Ready" />
+        <Tile name="StatefulSets" kind="statefulsets.apps" list={statefulSets} sort="Ready" />
+        <Tile name="DaemonSets" kind="daemonsets.apps" list={daemonSets} />
+        <Tile name="Jobs" kind="jobs.batch" list={jobs} sort="Status" />
+      </div>
+      <div class="columns">
+        <div class="stack">
+          {found.length > 0 && (
+            <Card title={moment ? "What was wrong" : "What is wrong"}>
+              <TroubleList troubles={found} />
+            </Card>
+          )}
+          {canRead("/troupe/events") && (
+            <Card title="Last changes by people" aside={<a href={href({ path: "/changes" })}>All changes</a>}>
+              <Boundary>
+                <RecentChanges />
+              </Boundary>
+            </Card>
+          )}
+        </div>
+        <div class="stack">
+          {nodes.objects.length > 0 && <Nodes nodes={nodes.objects} pods={pods.forbidden ? null : pods.objects} />}
+          {members && <ControlPlane members={members} />}
+          {warnings.objects.length > 0 && (
+            <Card title="Last warnings" aside={<a href={href({ path: listPath("events") })}>All events</a>}>
+              <EventList events={warnings.objects} first={4} withObjects />
+            </Card>
+          )}
+        </div>
+      </div>
+    </View>
+  );
+}

@@ -1,0 +1,87 @@
+import { eventTime, type KubeObject, order, title } from "../api/objects";
+import { type Status, statusOf } from "../api/status";
+import type { Reference } from "../ui/object-link";
+
+/** Something that is not well. The pods of a workload are one trouble. */
+export interface Trouble extends Status {
+  subject: Reference;
+  /** those that are not well, the worst first */
+  pods: { pod: KubeObject; status: Status }[];
+}
+
+/** What starts or ends is no trouble for this long. */
+const GRACE_MILLIS = 30_000;
+
+const referenceTo = ({ apiVersion, kind, metadata: { namespace, name } }: KubeObject) => ({ apiVersion, kind, namespace, name });
+
+export const keyOf = ({ kind, namespace = "", name }: Reference) => `${kind}/${namespace}/${name}`;
+
+/** What a pod belongs to. A Deployment names its ReplicaSets after itself and the hash of their template. */
+export function workloadOf(pod: KubeObject): Reference {
+  const { namespace, ownerReferences, labels } = pod.metadata;
+  const owner = ownerReferences?.find(({ controller }) => controller);
+  if (owner === undefined || owner.kind === "Node") return referenceTo(pod);
+  const hash = `-${labels?.["pod-template-hash"]}`;
+  const isDeployed = owner.kind === "ReplicaSet" && owner.name.endsWith(hash);
+  const [kind, name] = isDeployed ? ["Deployment", owner.name.slice(0, -hash.length)] : [owner.kind, owner.name];
+  return { apiVersion: owner.apiVersion, kind, namespace, name };
+}
+
+/** The message of the newest warning about each object, by its uid. */
+function lastWarnings(events: KubeObject[]): Map<string | undefined, string> {
+  const sorted = events.toSorted((a, b) => order(eventTime(a), eventTime(b)));
+  return new Map(sorted.map(({ involvedObject, message = "" }) => [involvedObject?.uid, message]));
+}
+
+const rank = ({ tone, subject }: Trouble) => (tone === "bad" ? 0 : 2) + (subject.kind === "Node" ? 0 : 1);
+
+/**
+ * What is wrong at a moment, the worst first.
+ *
+ * @param others nodes, workloads and claims
+ * @param warnings Events, which explain what has no message of its own
+ */
+export function troubles(pods: KubeObject[], others: KubeObject[], warnings: KubeObject[], now: number): Trouble[] {
+  const warned = lastWarnings(warnings);
+  const isOld = ({ since }: Status) => !(now - Date.parse(since ?? "") < GRACE_MILLIS);
+  const isUnwell = (status: Status) => status.tone === "bad" || (status.tone === "busy" && isOld(status));
+  const found = new Map<string, Trouble>();
+  const known = new Map<string, Status>();
+  for (const object of others) {
+    const status = statusOf(object);
+    if (status === undefined) continue;
+    const subject = referenceTo(object);
+    known.set(keyOf(subject), status);
+    const isStarting = status.why === "" && !isOld(status);
+    if (!isUnwell(status) || isStarting) continue;
+    found.set(keyOf(subject), { ...status, why: status.why || (warned.get(object.metadata.uid) ?? ""), subject, pods: [] });
+  }
+  for (const pod of pods) {
+    const status = statusOf(pod);
+    if (status === undefined || !isUnwell(status)) continue;
+    const subject = workloadOf(pod);
+    const owner = known.get(keyOf(subject));
+    // A pod that has failed stays for a while after another has taken its place.
+    if (pod.status?.phase === "Failed" && (owner?.tone === "good" || owner?.tone === "done")) continue;
+    const node = known.get(`Node//${pod.spec?.nodeName}`);
+    if (node?.text.startsWith("NotReady")) status.why = `Its node ${pod.spec?.nodeName} is not ready.`;
+    else if (status.tone === "busy") status.why = warned.get(pod.metadata.uid) ?? status.why;
+    const trouble = found.get(keyOf(subject)) ?? {
+      ...(owner ?? status),
+      tone: status.tone,
+      since: status.since,
+      subject,
+      pods: [],
+    };
+    found.set(keyOf(subject), trouble);
+    trouble.pods.push({ pod, status });
+  }
+  for (const trouble of found.values()) {
+    const isBad = ({ status }: Trouble["pods"][number]) => Number(status.tone === "bad");
+    trouble.pods.sort((a, b) => isBad(b) - isBad(a) || order(title(a.pod), title(b.pod)));
+    const worst = trouble.pods[0]?.status;
+    if (worst?.why) trouble.why = worst.why;
+    if (worst?.tone === "bad") trouble.tone = "bad";
+  }
+  return [...found.values()].sort((a, b) => rank(a) - rank(b) || order(keyOf(a.subject), keyOf(b.subject)));
+}

@@ -1,0 +1,45 @@
+import { unanswered } from "../api/collections";
+import { lostSince } from "../api/connection";
+import { useStore } from "../api/store";
+import { duration } from "../ui/duration";
+import { Icon } from "../ui/icon";
+import { useCluster } from "./context";
+import { go } from "./route";
+
+const stamp = (time: Date) => time.toLocaleString(undefined, { dateStyle: "medium", timeStyle: "long" });
+
+/** Says whenever the page does not show the present: in the past, and without a connection. */
+export function Banners({ isPast, isFinding }: { isPast: boolean; isFinding: boolean }) {
+  const { moment } = useCluster();
+  const lost = useStore(lostSince);
+  const isReading = useStore(unanswered) > 0 || isFinding;
+  return (
+    <div class="banners" aria-busy={isPast && isReading}>
+      <div role="status">
+        {lost && (
+          <p class="banner lost">
+            <Icon name="warning" />
+            <span>
+              <strong>No connection to the cluster</strong> since {lost.toLocaleTimeString()}. What you see may be out of date.
+              The page keeps trying.
+            </span>
+          </p>
+        )}
+      </div>
+      {isPast && (
+        <p class="banner past">
+          <Icon name="clock" />
+          <span>
+            <strong>The past{moment && `: ${stamp(moment)}`}</strong>{" "}
+            <span class="wide-only">
+              {moment && `${duration(Date.now() - moment.getTime())} ago, `}read-only{isReading && ". Reading…"}
+            </span>
+          </span>
+          <button type="button" onClick={() => go({ at: null, compare: null })}>
+            Back to now
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+import { useEffect, useState } from "preact/hooks";
+import { Api, isLost, Refusal, reason } from "../api/api";
+import { Problem } from "../ui";
+import { Logo } from "../ui/icon";
+import { Shell } from "./shell";
+
+/** The token lasts as long as the tab, and other tabs cannot read it. */
+const TOKEN = "troupe-token";
+/** Where the login page of `troupe ui` leaves the token of its session. */
+const SESSION = "troupe-session";
+const RETRY_MILLIS = 2000;
+
+type Session = { api: Api; user: string } | "trying" | "none";
+
+const isUnknown = (failure: unknown) => failure instanceof Refusal && (failure.code === 401 || failure.code === 403);
+
+async function logIn(token: string): Promise<Session> {
+  const api = new Api(token);
+  const user = await api.user();
+  if (user === "system:anonymous") throw new Refusal(401, "Unauthorized");
+  return { api, user };
+}
+
+/** Loading the page again also forgets what the user has read and typed. */
+function logOut(): void {
+  sessionStorage.removeItem(TOKEN);
+  location.reload();
+}
+
+/** Asks for a token, unless the tab has one, or a proxy or a client certificate names the user. */
+export function Login() {
+  const [session, setSession] = useState<Session>("trying");
+  const [problem, setProblem] = useState("");
+  const leave = (why: string) => {
+    sessionStorage.removeItem(TOKEN);
+    setSession("none");
+    setProblem(why);
+  };
+  const expire = () => {
+    const isSession = sessionStorage.getItem(TOKEN) === null && localStorage.getItem(SESSION) !== null;
+    leave(isSession ? "This session has ended. Run troupe ui again." : "The cluster no longer accepts your login.");
+  };
+
+  useEffect(() => {
+    const token = sessionStorage.getItem(TOKEN) ?? localStorage.getItem(SESSION) ?? "";
+    const attempt = () =>
+      logIn(token).then(setSession, (failure) => {
+        if (isUnknown(failure)) return token === "" ? leave("") : expire();
+        setProblem(isLost(failure) ? "No connection to the cluster. The page keeps trying." : reason(failure));
+        setTimeout(attempt, RETRY_MILLIS);
+      });
+    void attempt();
+  }, []);
+
+  if (typeof session === "object") {
+    return <Shell {...session} logOut={sessionStorage.getItem(TOKEN) === null ? null : logOut} expired={expire} />;
+  }
+  if (session === "trying" && problem === "") return null;
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    const token = String(new FormData(event.currentTarget as HTMLFormElement).get("token")).trim();
+    const refused = "The cluster does not accept this token.";
+    if (!/^[!-~]+$/.test(token)) return setProblem(refused);
+    const keep = (accepted: Session) => {
+      sessionStorage.setItem(TOKEN, token);
+      setSession(accepted);
+    };
+    logIn(token).then(keep, (failure) => setProblem(isUnknown(failure) ? refused : `Cannot log in: ${reason(failure)}`));
+  };
+  return (
+    <main class="login">
+      <div class="card">
+        <h1>
+          <Logo /> Troupe
+        </h1>
+        {session === "none" && (
+          <form onSubmit={submit}>
+            <label for="token">Token</label>
+            <input id="token" name="token" type="password" required autocomplete="off" />
+            <button type="submit" class="primary">
+              Log in
+            </button>
+          </form>
+        )}
+        <Problem text={problem} />
+        <p class="muted">
+          <code>troupe ui</code> opens this page logged in, with the rights of your kubeconfig.
+        </p>
+        <p class="muted">
+          <code>kubectl create token NAME</code> prints a token of a service account.
+        </p>
+      </div>
+    </main>
+  );
+}

@@ -1,0 +1,123 @@
+import "./shell.css";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { Api } from "../api/api";
+import { checkConnection } from "../api/connection";
+import { kindByKey } from "../api/discovery";
+import Timeline from "../time/timeline";
+import { Empty, Problem } from "../ui";
+import { Icon, Logo } from "../ui/icon";
+import { Boundary } from "../ui/lazy";
+import { Banners } from "./banners";
+import { ClusterContext } from "./context";
+import { NamespaceChooser } from "./namespace-chooser";
+import { go, href, useRoute } from "./route";
+import { SideBar } from "./side-bar";
+import { useKinds, useMoment } from "./use-moment";
+import { useRights } from "./use-rights";
+import { View } from "./view";
+import { Views } from "./views";
+
+interface Props {
+  api: Api;
+  user: string;
+  /** null if the page holds no credentials that it could forget */
+  logOut: (() => void) | null;
+  expired: () => void;
+}
+
+/** What surrounds each view: the header, the side bar and the timeline. */
+export function Shell({ api: now, user, logOut, expired }: Props) {
+  const route = useRoute();
+  const { ns: namespace = "", at = "" } = route.query;
+  const found = useMoment(now, at);
+  const kinds = useKinds(found?.api);
+  const { can, canRead, knows } = useRights(now);
+  const [hasMenu, setHasMenu] = useState(false);
+  const main = useRef<HTMLElement>(null);
+  const { api = now, moment = null, problem = "" } = found ?? {};
+  const cluster = useMemo(
+    () => ({ api, now, kinds: kinds ?? [], moment, namespace, can, canRead }),
+    [api, now, kinds, moment, namespace, can, canRead],
+  );
+  useEffect(() => {
+    const end = new AbortController();
+    void checkConnection(now, end.signal, expired);
+    return () => end.abort();
+  }, [now]);
+
+  const hasStarted = knows("") && kinds !== null;
+  const isReady = ["", namespace, route.namespace].map(knows).every(Boolean) && hasStarted;
+  useLayoutEffect(() => {
+    // A service account that cannot see the whole cluster most likely has rights in its own namespace.
+    const pods = kindByKey(cluster.kinds, "pods");
+    const home = /^system:serviceaccount:([^:]+):/.exec(user)?.[1];
+    if (home && pods && hasStarted && namespace === "" && !can("list", pods)) go({ ns: home }, true);
+  }, [hasStarted]);
+
+  const place = [route.view, route.kind, route.namespace, route.name].join("/");
+  const lastPlace = useRef(place);
+  useLayoutEffect(() => {
+    if (lastPlace.current === place) return;
+    lastPlace.current = place;
+    main.current?.scrollTo(0, 0);
+    main.current?.focus();
+  }, [place]);
+
+  return (
+    <ClusterContext.Provider value={cluster}>
+      <div class={`shell${at ? " in-past" : ""}${hasMenu ? " has-menu" : ""}`}>
+        <header class="top">
+          <button type="button" class="skip" onClick={() => main.current?.focus()}>
+            Skip to the content
+          </button>
+          <button
+            type="button"
+            class="menu quiet"
+            aria-label="Menu"
+            aria-controls="side-bar"
+            aria-expanded={hasMenu}
+            onClick={() => setHasMenu(!hasMenu)}
+          >
+            <Icon name="menu" />
+          </button>
+          <a class="brand" href={href({ path: "/" })} aria-label="Troupe">
+            <Logo /> <span class="wide-only">Troupe</span>
+          </a>
+          {hasStarted && <NamespaceChooser />}
+          <span class="user" title={user}>
+            <Icon name="user" /> <span>{user}</span>
+          </span>
+          {logOut && (
+            <button type="button" onClick={logOut}>
+              Log out
+            </button>
+          )}
+        </header>
+        {hasStarted && <SideBar close={() => setHasMenu(false)} />}
+        <main class="content">
+          <Banners isPast={at !== ""} isFinding={found?.at !== at} />
+          <section class="scroller" ref={main} tabIndex={-1} aria-label="Content">
+            {problem !== "" ? (
+              <View title="This moment cannot be shown">
+                <Problem text={problem} />
+              </View>
+            ) : isReady ? (
+              <Boundary key={place}>
+                <Views route={route} />
+              </Boundary>
+            ) : (
+              <Empty>Loading…</Empty>
+            )}
+          </section>
+        </main>
+        {hasStarted && canRead("/troupe/at") && (
+          <footer class="bottom">
+            <Boundary>
+              <Timeline />
+            </Boundary>
+          </footer>
+        )}
+      </div>
+    </ClusterContext.Provider>
+  );
+}

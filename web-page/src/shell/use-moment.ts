@@ -1,0 +1,70 @@
+import { useEffect, useState } from "preact/hooks";
+import { type Api, isLost, pause, reason } from "../api/api";
+import { discover, type Kind } from "../api/discovery";
+
+const RETRY_MILLIS = 2000;
+const DISCOVERY_MILLIS = 30_000;
+/** While the user moves through time, the kinds are not read for each step. */
+const SETTLE_MILLIS = 400;
+
+export interface Moment {
+  /** what the link said; empty for the present */
+  at: string;
+  api: Api;
+  moment: Date | null;
+  /** why the moment cannot be shown */
+  problem: string;
+}
+
+/** The API of the moment in the link. The moment before stays until the server has found the new one; at first that is null. */
+export function useMoment(now: Api, at: string): Moment | null {
+  const present = { at: "", api: now, moment: null, problem: "" };
+  const [found, setFound] = useState<Moment | null>(at === "" ? present : null);
+  useEffect(() => {
+    if (at === "") return setFound({ at, api: now, moment: null, problem: "" });
+    const end = new AbortController();
+    const asked = /^\d{4}-\d\d-\d\dT/.test(at) && !Number.isNaN(Date.parse(at)) ? new Date(at) : null;
+    const find = async () => {
+      while (!end.signal.aborted) {
+        try {
+          const { path, time } = await now.json<{ path: string; time: string }>(
+            `/troupe/at?at=${encodeURIComponent(at)}`,
+            end.signal,
+          );
+          return setFound({ at, api: now.at(path), moment: asked ?? new Date(path.split("@")[1] ?? time), problem: "" });
+        } catch (failure) {
+          if (!isLost(failure)) return setFound({ at, api: now, moment: asked, problem: reason(failure) });
+          await pause(RETRY_MILLIS, end.signal);
+        }
+      }
+    };
+    void find();
+    return () => end.abort();
+  }, [now, at]);
+  return at === "" ? present : found;
+}
+
+/** The kinds of a moment; null until they are read. Custom kinds come and go, so the present is asked again. */
+export function useKinds(api: Api | undefined): Kind[] | null {
+  const [kinds, setKinds] = useState<Kind[] | null>(null);
+  const [first] = useState({ isRead: false });
+  useEffect(() => {
+    if (api === undefined) return;
+    const end = new AbortController();
+    const read = async () => {
+      if (first.isRead) await pause(SETTLE_MILLIS, end.signal);
+      while (!end.signal.aborted) {
+        const found = await discover(api, end.signal).catch(() => null);
+        if (found !== null) {
+          first.isRead = true;
+          setKinds((old) => (JSON.stringify(old) === JSON.stringify(found) ? old : found));
+          if (api.past !== "") return;
+        }
+        await pause(found === null ? RETRY_MILLIS : DISCOVERY_MILLIS, end.signal);
+      }
+    };
+    void read();
+    return () => end.abort();
+  }, [api, first]);
+  return kinds;
+}

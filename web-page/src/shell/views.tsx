@@ -1,0 +1,38 @@
+import { kindByKey } from "../api/discovery";
+import { ListView } from "../lists/list-view";
+import { ObjectPage } from "../object/object-page";
+import { Overview } from "../overview/overview";
+import { Empty } from "../ui";
+import { lazy } from "../ui/lazy";
+import { useCluster } from "./context";
+import { plural } from "./groups";
+import type { Route } from "./route";
+import { View } from "./view";
+
+const NodeMap = lazy(() => import("../map/map"));
+const Changes = lazy(() => import("../time/changes"));
+const Compare = lazy(() => import("../time/compare"));
+
+/** The view that a route names. */
+export function Views({ route }: { route: Route }) {
+  const { kinds, moment } = useCluster();
+  const kind = kindByKey(kinds, route.kind);
+  if (route.query.compare) {
+    return (
+      <View title={kind ? `Comparison of ${plural(kind)}` : "Comparison"}>
+        <Compare kind={kind} />
+      </View>
+    );
+  }
+  if (route.view === "overview") return <Overview />;
+  if (route.view === "map" || route.view === "changes") {
+    return <View title={route.view === "map" ? "Map" : "Changes"}>{route.view === "map" ? <NodeMap /> : <Changes />}</View>;
+  }
+  if (kind && route.view === "list") return <ListView kind={kind} />;
+  if (kind) return <ObjectPage kind={kind} namespace={route.namespace} name={route.name} tab={route.tab} />;
+  return (
+    <View title="Not found">
+      <Empty>{route.kind ? `The cluster ${moment ? "had" : "has"} no kind ${route.kind}.` : "The page has no such view."}</Empty>
+    </View>
+  );
+}
