@@ -13,7 +13,7 @@ import { View } from "../shell/view";
 import { Empty, Problem } from "../ui";
 import { LateInput } from "../ui/late-input";
 import { type Field, fieldsOf, search, sort } from "./cells";
-import { Rows } from "./rows";
+import { isNarrow, Rows } from "./rows";
 
 const NAMESPACE: Field = { name: "Namespace", text: ({ metadata }) => metadata.namespace ?? "" };
 
@@ -47,12 +47,16 @@ export function ListView({ kind }: { kind: Kind }) {
   const fields = useMemo(() => {
     const shown: Field[] = fieldsOf(list.columns, key).filter(({ isWide }) => wide || !isWide);
     if (shown.length === 0) shown.push({ name: "Name", text: ({ metadata }) => metadata.name });
-    return [
+    const all = [
       ...shown.slice(0, 1),
       ...(kind.namespaced && namespace === "" ? [NAMESPACE] : []),
       ...shown.slice(1),
       ...usageFields(usage),
     ];
+    // A phone shows two columns without scrolling, and the second should say how the object is doing.
+    return isNarrow()
+      ? all.toSorted((a, b) => Number(b === all[0]) - Number(a === all[0]) || Number(!!b.tone) - Number(!!a.tone))
+      : all;
   }, [list.columns, key, kind.namespaced, namespace, wide, usage]);
   const isDescending = sorting.startsWith("-");
   const by = sorting.slice(Number(isDescending));
@@ -73,7 +77,7 @@ export function ListView({ kind }: { kind: Kind }) {
       <span class="muted">{list.loaded && !list.forbidden && count}</span>
       <div class="toolbar list-tools view-head-end">
         <LateInput label="Search" placeholder="Search" value={q} eager commit={(q) => go({ q }, true)} />
-        <LateInput label="Labels" placeholder="Labels, such as app=web" value={labels} commit={(labels) => go({ labels })} />
+        <LateInput label="Labels" placeholder="Labels: app=web" value={labels} commit={(labels) => go({ labels })} />
         {fieldSelector && (
           <button type="button" aria-label={`Remove the filter ${fieldSelector}`} onClick={() => go({ fields: null })}>
             {fieldSelector} ×

@@ -10,6 +10,9 @@ import { type Field, windowOf } from "./cells";
 const ROW_HEIGHT = 34;
 const WIDEST_CHARACTERS = 56;
 
+/** As in the style sheets. */
+export const isNarrow = () => window.innerWidth <= 760;
+
 interface Props {
   label: string;
   rows: Row[];
@@ -23,9 +26,9 @@ interface Props {
 
 /** The width of each column in pixels. It comes from all rows, so that it stays the same while they scroll. */
 function widthsOf(fields: Field[], rows: Row[]): number[] {
-  return fields.map(({ name, text, tone }) => {
+  return fields.map(({ name, text, tone }, index) => {
     const longest = rows.reduce((most, row) => Math.max(most, text(row, null).length), 0);
-    const widest = name === "Message" ? 2 * WIDEST_CHARACTERS : WIDEST_CHARACTERS;
+    const widest = index === 0 && isNarrow() ? 24 : (name === "Message" ? 2 : 1) * WIDEST_CHARACTERS;
     return Math.ceil(Math.max(name.length * 7.5 + 14, Math.min(longest + 1, widest) * (tone ? 8 : 7.5) + (tone ? 16 : 0)) + 24);
   });
 }
@@ -94,7 +97,7 @@ export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Pr
           {rows.slice(first, last).map((row, offset) => (
             <tr key={title(row)} aria-rowindex={first + offset + 2}>
               {fields.map((field) => (
-                <td key={field.name} title={field.text(row, null).length > 30 ? field.text(row, null) : undefined}>
+                <td key={field.name} title={field.text(row, null).length > 24 ? field.text(row, null) : undefined}>
                   {cell(field, row, first + offset)}
                 </td>
               ))}

@@ -18,7 +18,7 @@ export function EventList({ events, first, withObjects }: { events: KubeObject[]
               </Badge>
               {withObjects && <ObjectLink to={{ ...rest, kind, name }} />}
               <span class="entry-end">
-                {(event.count ?? 1) > 1 && `${event.count} times, `}
+                {(event.count ?? 1) > 1 && `${event.count} times,`}
                 <Age time={eventTime(event)} />
               </span>
             </div>

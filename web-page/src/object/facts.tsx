@@ -147,7 +147,7 @@ function ContainerEntry({
     <li>
       <div class="entry-head">
         <strong>{container.name}</strong>
-        <span class="muted">{sort}</span>
+        {sort && <span class="muted">{sort}</span>}
         {state && <Badge tone={toneOf(state)}>{state}</Badge>}
         <span class="entry-end">
           <Age time={running?.startedAt ?? terminated?.finishedAt} />

@@ -27,7 +27,7 @@ function useKind(key: string, fieldSelector?: string): List {
 const WORDS: [Tone, string][] = [
   ["bad", "failing"],
   ["busy", "waiting"],
-  ["good", "well"],
+  ["good", "healthy"],
   ["done", "done"],
 ];
 
@@ -128,7 +128,9 @@ export function Overview() {
           )}
         </div>
         <div class="stack">
-          {nodes.objects.length > 0 && <Nodes nodes={nodes.objects} pods={pods.forbidden ? null : pods.objects} />}
+          {nodes.objects.length > 0 && (
+            <Nodes nodes={nodes.objects} pods={pods.forbidden || !pods.loaded ? null : pods.objects} />
+          )}
           {members && <ControlPlane members={members} />}
           {warnings.objects.length > 0 && (
             <Card title="Last warnings" aside={<a href={href({ path: listPath("events") })}>All events</a>}>

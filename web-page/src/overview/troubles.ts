@@ -47,17 +47,20 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
   const isUnwell = (status: Status) => status.tone === "bad" || (status.tone === "busy" && isOld(status));
   const found = new Map<string, Trouble>();
   const known = new Map<string, Status>();
+  const rated = pods.map((pod) => ({ pod, status: statusOf(pod) }));
+  const starting = new Set(
+    rated.filter(({ status }) => status?.tone === "busy" && !isOld(status)).map(({ pod }) => keyOf(workloadOf(pod))),
+  );
   for (const object of others) {
     const status = statusOf(object);
     if (status === undefined) continue;
     const subject = referenceTo(object);
     known.set(keyOf(subject), status);
-    const isStarting = status.why === "" && !isOld(status);
+    const isStarting = status.why === "" && (!isOld(status) || starting.has(keyOf(subject)));
     if (!isUnwell(status) || isStarting) continue;
     found.set(keyOf(subject), { ...status, why: status.why || (warned.get(object.metadata.uid) ?? ""), subject, pods: [] });
   }
-  for (const pod of pods) {
-    const status = statusOf(pod);
+  for (const { pod, status } of rated) {
     if (status === undefined || !isUnwell(status)) continue;
     const subject = workloadOf(pod);
     const owner = known.get(keyOf(subject));

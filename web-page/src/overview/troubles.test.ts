@@ -1,0 +1,48 @@
+import { expect, test } from "vitest";
+import type { KubeObject } from "../api/objects";
+import { sample } from "../api/samples";
+import { troubles } from "./troubles";
+
+const NOW = Date.parse("2026-12-01T12:00:00Z");
+const ago = (seconds: number) => new Date(NOW - seconds * 1000).toISOString();
+
+function pod(name: string, age: number, status: KubeObject["status"]): KubeObject {
+  const ownerReferences = [{ apiVersion: "apps/v1", kind: "ReplicaSet", name: "web-abc", uid: "", controller: true }];
+  const metadata = { creationTimestamp: ago(age), labels: { "pod-template-hash": "abc" }, ownerReferences };
+  return sample("Pod", name, { metadata, spec: { nodeName: "n1" }, status });
+}
+const waiting = (reason: string, message?: string) => ({
+  phase: "Pending",
+  containerStatuses: [{ name: "app", state: { waiting: { reason, message } } }],
+});
+const web = (readyReplicas: number) =>
+  sample("Deployment", "web", { metadata: { creationTimestamp: ago(900) }, spec: { replicas: 2 }, status: { readyReplicas } });
+const told = (pods: KubeObject[], others: KubeObject[], events: KubeObject[] = []) =>
+  troubles(pods, others, events, NOW).map(
+    ({ subject, tone, pods, why }) => `${subject.kind} ${subject.name} ${tone} ${pods.length} ${why}`,
+  );
+
+test("the pods of a workload are one trouble, with the cause of the worst", () => {
+  const pods = [pod("a", 60, waiting("ContainerCreating")), pod("b", 5, waiting("ErrImagePull", "no such image"))];
+  expect(told(pods, [web(1)])).toEqual(["Deployment web bad 2 no such image"]);
+});
+
+test("a start is no trouble until it takes long, and then its last warning explains it", () => {
+  expect(told([pod("a", 5, waiting("ContainerCreating"))], [web(1)])).toEqual([]);
+  const warning = (message: string, age: number) =>
+    sample("Event", message, { message, lastTimestamp: ago(age), involvedObject: { uid: "uid-a" } });
+  const events = [warning("no volume", 1), warning("earlier", 9)];
+  expect(told([pod("a", 60, waiting("ContainerCreating"))], [web(1)], events)).toEqual(["Deployment web busy 1 no volume"]);
+});
+
+test("a failed pod that was replaced is no trouble", () => {
+  expect(told([pod("a", 60, { phase: "Failed", reason: "Evicted" })], [web(2)])).toEqual([]);
+});
+
+test("a lost node comes first, and explains its pods", () => {
+  const node = sample("Node", "n1", { status: { conditions: [{ type: "Ready", status: "Unknown", message: "silent" }] } });
+  expect(told([pod("a", 60, { phase: "Running" })], [web(0), node])).toEqual([
+    "Node n1 bad 0 silent",
+    "Deployment web bad 1 Its node n1 is not ready.",
+  ]);
+});
