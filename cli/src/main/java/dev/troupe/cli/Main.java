@@ -40,6 +40,7 @@ import dev.troupe.cli.command.StandInCommand;
 import dev.troupe.cli.command.StatusCommand;
 import dev.troupe.cli.command.SupportBundleCommand;
 import dev.troupe.cli.command.TokenCommand;
+import dev.troupe.cli.command.UiCommand;
 import dev.troupe.cli.command.UndoCommand;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.command.UpgradeCommand;
@@ -87,6 +88,7 @@ public sealed class Main implements Runnable {
                 DiffCommand.class,
                 HistoryCommand.class,
                 AtCommand.class,
+                UiCommand.class,
                 UndoCommand.class,
                 KeptCommand.class,
                 BlameCommand.class,

@@ -52,6 +52,10 @@ final class ClientAlone {
                         run(
                                 "echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: planned}}' | kubectl-troupe plan -f -"))
                 .contains("created  ConfigMap default/planned");
+        assertThat(run(
+                        "kubectl-troupe ui --no-browser >link 2>&1 & until grep -q 'troupe:\\|login#' link || ! kill -0 $!;"
+                                + " do sleep 0.1; done; kill $!; cat link"))
+                .contains("http://127.0.0.1:", "/ui/login#");
         assertThat(troupe("upgrade plan")).contains(machine.name());
         assertThat(troupe("image load " + images)).contains(machine.name() + ": docker.io/library/busybox");
     }

@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Chooses among the addresses of a name. Go's clients try them all, but the JDK's only tries the first. */
-final class AnsweringAddress {
+public final class AnsweringAddress {
     private static final int CONNECT_MILLIS = 2000;
 
     private AnsweringAddress() {}
 
     /** The address that accepts a connection first. Empty if there is no choice, or none does: the request then fails with the cause. */
-    static Optional<InetAddress> of(String host, int port) {
+    public static Optional<InetAddress> of(String host, int port) {
         try {
             return of(
                     Stream.of(InetAddress.getAllByName(host))
