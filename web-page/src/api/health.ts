@@ -2,8 +2,8 @@ import { type ContainerStatus, condition, type KubeObject } from "./objects";
 
 export type Tone = "good" | "busy" | "bad" | "done" | "unknown";
 
-const GOOD = /^(Running|Ready|Active|Bound|Available|Established|Healthy|Normal|Approved(,Issued)?)$/;
-const DONE = /^(Completed?|Succeeded|Suspended|Released|SuccessCriteriaMet)$/;
+const GOOD = /^(Running|Ready|Active|Bound|Available|Established|Healthy|Approved(,Issued)?)$/;
+const DONE = /^(Completed?|Succeeded|Suspended|Released|SuccessCriteriaMet|Normal)$/;
 const BUSY = /^(Pending|ContainerCreating|PodInitializing|Terminating|Progressing|SchedulingGated|Warning|Init:\d+\/\d+)$/;
 const BAD =
   /Err|BackOff|Fail|NotReady|OOM|Evicted|Invalid|Lost|Unknown|Exceeded|ExitCode|Signal|Cannot|OutOf|Unschedulable|Denied/;

@@ -29,7 +29,9 @@ function ofPod(pod: KubeObject): Status {
   const unmet = [condition(pod, "PodScheduled"), condition(pod, "Ready")].find((one) => one && one.status !== "True");
   const why = [...initContainerStatuses, ...containerStatuses].map(containerTrouble).find(Boolean) || message || explained(unmet);
   const since = pod.metadata.deletionTimestamp ?? unmet?.lastTransitionTime ?? pod.metadata.creationTimestamp;
-  return { text: podStatus(pod), tone, why: tone === "good" || tone === "done" ? "" : why, since };
+  const printed = podStatus(pod);
+  const text = printed === "Running" && tone !== "good" ? "Running, not ready" : printed;
+  return { text, tone, why: tone === "good" || tone === "done" ? "" : why, since };
 }
 
 /** Whether a condition is good news. For some types, such as `MemoryPressure`, that is the status `False`. */

@@ -33,7 +33,7 @@ function usageFields(usage: Map<string, Usage>): Field[] {
 
 /** The objects of a kind, in the columns that the server prints for kubectl. */
 export function ListView({ kind }: { kind: Kind }) {
-  const { now, namespace, moment } = useCluster();
+  const { now, kinds, namespace, moment } = useCluster();
   const key = kindKey(kind);
   const {
     q = "",
@@ -69,6 +69,14 @@ export function ListView({ kind }: { kind: Kind }) {
       ),
     [list.objects, q, fields, by, isDescending],
   );
+  const linked = fields.find((field) => field.name === (key === "events" ? "Object" : "Name")) ?? fields[0];
+  const linkOf = (row: Row) => {
+    // An event leads to its object, which is printed as `pod/web`.
+    const [type, subject] = key === "events" ? (linked?.text(row, null).split("/") ?? []) : [];
+    const other = subject && kinds.find((one) => one.kind.toLowerCase() === type);
+    if (!other) return objectHref(kind, row.metadata.namespace, row.metadata.name);
+    return objectHref(other, other.namespaced ? row.metadata.namespace : "", subject);
+  };
   const name = plural(kind);
   const where = kind.namespaced && namespace ? ` in the namespace ${namespace}` : "";
   const count = rows.length === list.objects.length ? rows.length : `${rows.length} of ${list.objects.length}`;
@@ -105,8 +113,8 @@ export function ListView({ kind }: { kind: Kind }) {
           label={name}
           rows={rows}
           fields={fields}
-          linked={fields.find((field) => field.name === (key === "events" ? "Object" : "Name")) ?? fields[0]}
-          linkOf={({ metadata }: Row) => objectHref(kind, metadata.namespace, metadata.name)}
+          linked={linked}
+          linkOf={linkOf}
           sorted={{ by, isDescending }}
           sortBy={(field) => go({ sort: sorting === field ? `-${field}` : field }, true)}
         />

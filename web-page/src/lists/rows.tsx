@@ -8,7 +8,7 @@ import { type Field, windowOf } from "./cells";
 
 /** As in lists.css. */
 const ROW_HEIGHT = 34;
-const WIDEST_CHARACTERS = 56;
+const WIDEST_CHARACTERS = 50;
 
 /** As in the style sheets. */
 export const isNarrow = () => window.innerWidth <= 760;
@@ -28,7 +28,7 @@ interface Props {
 function widthsOf(fields: Field[], rows: Row[]): number[] {
   return fields.map(({ name, text, tone }, index) => {
     const longest = rows.reduce((most, row) => Math.max(most, text(row, null).length), 0);
-    const widest = index === 0 && isNarrow() ? 24 : (name === "Message" ? 2 : 1) * WIDEST_CHARACTERS;
+    const widest = index === 0 && isNarrow() ? 24 : WIDEST_CHARACTERS;
     return Math.ceil(Math.max(name.length * 7.5 + 14, Math.min(longest + 1, widest) * (tone ? 8 : 7.5) + (tone ? 16 : 0)) + 24);
   });
 }

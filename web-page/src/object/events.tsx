@@ -22,7 +22,7 @@ export function EventList({ events, first, withObjects }: { events: KubeObject[]
                 <Age time={eventTime(event)} />
               </span>
             </div>
-            <p class="entry-text">{event.message}</p>
+            <p class={withObjects ? "entry-text short" : "entry-text"}>{event.message}</p>
           </li>
         );
       }}

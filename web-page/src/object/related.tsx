@@ -1,13 +1,14 @@
 import { kindByKey, kindKey } from "../api/discovery";
 import type { KubeObject, ObjectProps } from "../api/objects";
+import { statusOf } from "../api/status";
 import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
 import { href, listPath } from "../shell/route";
-import { Badge, Card, Empty } from "../ui";
+import { Age, Badge, Card, Empty } from "../ui";
 import { ObjectLink, type Reference } from "../ui/object-link";
 import { Some } from "../ui/some";
 import { endpoints, SERVICE_NAME } from "./endpoints";
-import { byUrgency, ObjectLine } from "./tree";
+import { byUrgency } from "./tree";
 import { podSpecOf, selects, uses } from "./uses";
 
 function References({ title, references }: { title: string; references: Reference[] }) {
@@ -90,8 +91,13 @@ export function PodsOfNode({ object }: { object: KubeObject }) {
       {pods.objects.length === 0 && <Empty>No pods.</Empty>}
       <Some items={byUrgency(pods.objects)} first={15}>
         {(pod) => (
-          <li key={pod.metadata.uid}>
-            <ObjectLine object={pod} />
+          <li key={pod.metadata.uid} class="entry-head">
+            <ObjectLink to={{ kind: "Pod", ...pod.metadata }} />
+            <Badge tone={statusOf(pod)?.tone ?? "unknown"}>{statusOf(pod)?.text}</Badge>
+            <span class="entry-end">
+              <span>{pod.metadata.namespace}</span>
+              <Age time={pod.metadata.creationTimestamp} />
+            </span>
           </li>
         )}
       </Some>

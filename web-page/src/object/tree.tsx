@@ -34,7 +34,7 @@ const ownerOf = (object: KubeObject | undefined) => {
 };
 
 /** An object with its status, in one line. */
-export function ObjectLine({ object, isSelf }: { object: KubeObject; isSelf?: boolean }) {
+function ObjectLine({ object, isSelf }: { object: KubeObject; isSelf?: boolean }) {
   const { apiVersion, kind, metadata } = object;
   const status = statusOf(object);
   return (

@@ -13,11 +13,11 @@ export interface Members {
 
 const PATH = "/troupe/members";
 
-/** Undefined in the past, without the right, and for a cluster that keeps its journal in a database of its own. */
+/** Undefined in the past, and without the right. There are no members if the journal is not replicated. */
 export function useMembers(): Members | undefined {
   const { now, moment, canRead } = useCluster();
-  const { value } = useGet<Members>(now, moment === null && canRead(PATH) ? PATH : "", { everyMillis: 5000 });
-  return value?.members?.length ? value : undefined;
+  const { value } = useGet<Partial<Members>>(now, moment === null && canRead(PATH) ? PATH : "", { everyMillis: 5000 });
+  return value && { failuresTolerated: 0, members: [], ...value };
 }
 
 function safety({ failuresTolerated: count }: Members): string {
@@ -31,6 +31,9 @@ function state({ answers, lag }: Members["members"][number]): [Tone, string] {
 }
 
 export function ControlPlane({ members }: { members: Members }) {
+  if (members.members.length === 0) {
+    return <Card title="Control plane" aside={<span class="muted">Its journal is in one database</span>} />;
+  }
   return (
     <Card title="Control plane" aside={<span class="muted">{safety(members)}</span>}>
       <ul class="entries">

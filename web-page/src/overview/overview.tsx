@@ -134,7 +134,7 @@ export function Overview() {
           {members && <ControlPlane members={members} />}
           {warnings.objects.length > 0 && (
             <Card title="Last warnings" aside={<a href={href({ path: listPath("events") })}>All events</a>}>
-              <EventList events={warnings.objects} first={4} withObjects />
+              <EventList events={warnings.objects} first={3} withObjects />
             </Card>
           )}
         </div>

@@ -11,11 +11,11 @@ function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble
   const whyLink = useHref(cause, "why");
   const name = subject.namespace ? `${subject.namespace}/${subject.name}` : subject.name;
   const hasPods = worst !== undefined && subject.kind !== "Pod";
-  const podText = worst?.status.text === "Running" ? "Not ready" : worst?.status.text;
+
   return (
     <li>
       <div class="entry-head">
-        <Badge tone={tone}>{worst && text !== "Failed" ? podText : text}</Badge>
+        <Badge tone={tone}>{worst && text !== "Failed" ? worst.status.text : text}</Badge>
         <ObjectLink to={subject} text={name} />
         <span class="muted">
           {subject.kind}
@@ -31,7 +31,7 @@ function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble
         </span>
       </div>
       {(hasPods || why) && (
-        <p class="entry-text">
+        <p class="entry-text short" title={why}>
           {hasPods && (
             <>
               <ObjectLink to={cause} />
@@ -49,7 +49,7 @@ function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble
 /** What is not well, each with its cause. */
 export function TroubleList({ troubles }: { troubles: Trouble[] }) {
   return (
-    <Some items={troubles} first={8}>
+    <Some items={troubles} first={6}>
       {(trouble) => <Entry key={keyOf(trouble.subject)} trouble={trouble} />}
     </Some>
   );

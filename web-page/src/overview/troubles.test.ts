@@ -45,4 +45,5 @@ test("a lost node comes first, and explains its pods", () => {
     "Node n1 bad 0 silent",
     "Deployment web bad 1 Its node n1 is not ready.",
   ]);
+  expect(told([pod("a", 60, { phase: "Running" })], [web(2), node])).toEqual(["Node n1 bad 0 silent"]);
 });

@@ -67,7 +67,10 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
     // A pod that has failed stays for a while after another has taken its place.
     if (pod.status?.phase === "Failed" && (owner?.tone === "good" || owner?.tone === "done")) continue;
     const node = known.get(`Node//${pod.spec?.nodeName}`);
-    if (node?.text.startsWith("NotReady")) status.why = `Its node ${pod.spec?.nodeName} is not ready.`;
+    const isStranded = node?.text.startsWith("NotReady");
+    // The node is the trouble, if the workload has got over it.
+    if (isStranded && owner?.tone === "good") continue;
+    if (isStranded) status.why = `Its node ${pod.spec?.nodeName} is not ready.`;
     else if (status.tone === "busy") status.why = warned.get(pod.metadata.uid) ?? status.why;
     const trouble = found.get(keyOf(subject)) ?? {
       ...(owner ?? status),

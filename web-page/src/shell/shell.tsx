@@ -55,6 +55,9 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
   }, [hasStarted]);
 
   const place = [route.view, route.kind, route.namespace, route.name].join("/");
+  // A view stays while its moment changes. One that is opened in the past does not begin with the present.
+  const shownPlace = useRef("");
+  if (at === "" || found?.at) shownPlace.current = place;
   const lastPlace = useRef(place);
   useLayoutEffect(() => {
     if (lastPlace.current === place) return;
@@ -101,7 +104,7 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
               <View title="This moment cannot be shown">
                 <Problem text={problem} />
               </View>
-            ) : isReady ? (
+            ) : isReady && shownPlace.current === place ? (
               <Boundary key={place}>
                 <Views route={route} />
               </Boundary>

@@ -5,7 +5,7 @@ interface Props {
   title: string;
   /** shown at the right of the title */
   aside?: ComponentChildren;
-  children: ComponentChildren;
+  children?: ComponentChildren;
 }
 
 /** A part of a view with its heading. */
