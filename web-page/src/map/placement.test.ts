@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Dot, movesBetween } from "./placement";
+import { type Dot, dotOf, movesBetween } from "./placement";
 
 function dot(name: string, node: string, more: Partial<Dot> = {}): Dot {
   return { uid: name, name, namespace: "shop", node, owner: "web", status: "Running", tone: "good", isLeaving: false, ...more };
@@ -19,4 +19,10 @@ test("a successor on the same node, of another owner or of a finished pod is no 
   expect(moves([dot("a", "one"), dot("b", "two")], [dot("c", "two")], [], 0)).toEqual([]);
   expect(moves([dot("a", "one")], [dot("c", "two", { owner: "db" })], [], 0)).toEqual([]);
   expect(moves([dot("a", "one")], [dot("a", "one", { isLeaving: true, tone: "done" }), dot("c", "two")], [], 0)).toEqual([]);
+});
+
+test("a pod of a lost node has left it, although it is not deleted", () => {
+  const status = { phase: "Running", conditions: [{ type: "Ready", status: "False", reason: "NodeNotReady" }] };
+  const pod = { kind: "Pod", metadata: { name: "a", uid: "a", resourceVersion: "1" }, status };
+  expect(dotOf(pod)).toMatchObject({ isLeaving: true, tone: "bad", status: "Running, its node is lost" });
 });

@@ -1,5 +1,5 @@
 import { podStatus, podTone, type Tone } from "../api/health";
-import type { KubeObject } from "../api/objects";
+import { condition, type KubeObject } from "../api/objects";
 
 /** What the map knows of a pod. */
 export interface Dot {
@@ -23,8 +23,11 @@ export function dotOf(pod: KubeObject): Dot {
   if (!dot) {
     const { uid, name, namespace = "", ownerReferences, deletionTimestamp } = pod.metadata;
     const owner = ownerReferences?.find(({ controller, kind }) => controller && kind !== "DaemonSet")?.uid ?? "";
-    const isLeaving = Boolean(deletionTimestamp) || pod.status?.phase === "Failed" || pod.status?.phase === "Succeeded";
-    dot = { uid, name, namespace, owner, isLeaving, node: pod.spec?.nodeName ?? "", status: podStatus(pod), tone: podTone(pod) };
+    // Such a pod still counts as Running, and gets a replacement long before it is deleted.
+    const isLost = condition(pod, "Ready")?.reason === "NodeNotReady";
+    const status = podStatus(pod) + (isLost ? ", its node is lost" : "");
+    const isLeaving = isLost || Boolean(deletionTimestamp) || pod.status?.phase === "Failed" || pod.status?.phase === "Succeeded";
+    dot = { uid, name, namespace, owner, isLeaving, node: pod.spec?.nodeName ?? "", status, tone: isLost ? "bad" : podTone(pod) };
     known.set(pod, dot);
   }
   return dot;

@@ -34,9 +34,13 @@ export default function Changes() {
       </div>
       <Problem text={changes.problem} />
       {shown.length === 0 && <Empty>No such changes{changes.more ? " lately" : " in the history"}.</Empty>}
-      {shown.map((burst) => (
-        <BurstCard key={burst.at(-1)?.revision} burst={burst} />
-      ))}
+      {shown.length > 0 && (
+        <ul class="time-list time-panel">
+          {shown.map((burst) => (
+            <BurstRows key={burst.at(-1)?.revision} burst={burst} />
+          ))}
+        </ul>
+      )}
       {changes.more && (
         <button type="button" onClick={changes.more}>
           Earlier changes
@@ -46,34 +50,34 @@ export default function Changes() {
   );
 }
 
-function BurstCard({ burst }: { burst: Burst }) {
+function BurstRows({ burst }: { burst: Burst }) {
   const [{ user, at }] = burst;
+  const who = (
+    <>
+      <When at={at} /> <b>{user}</b>
+    </>
+  );
+  const rows = burst.map((change) => (
+    <ChangeRow
+      key={change.revision}
+      change={change}
+      actions={<UndoButton options={undoOfChange(change)} about={`revision ${change.revision}`} />}
+    >
+      {burst.length === 1 && who}
+      <PlaceLink place={change} tab="history" />
+    </ChangeRow>
+  ));
+  if (burst.length === 1) return <>{rows}</>;
   return (
-    <div class="time-panel">
+    <li>
       <div class="time-row">
-        <h2>{user}</h2>
-        <When at={at} />
-        {burst.length > 1 && (
-          <span class="time-actions">
-            <UndoButton
-              options={undoOfBurst(burst)}
-              label={`Undo all ${burst.length}`}
-              about={`changes of ${user} at ${timeText(at)}`}
-            />
-          </span>
-        )}
+        {who}
+        <span class="time-summary">{burst.length} changes in one go</span>
+        <span class="time-actions">
+          <UndoButton options={undoOfBurst(burst)} label="Undo all" about={`changes of ${user} at ${timeText(at)}`} />
+        </span>
       </div>
-      <ul class="time-list">
-        {burst.map((change) => (
-          <ChangeRow
-            key={change.revision}
-            change={change}
-            actions={<UndoButton options={undoOfChange(change)} about={`revision ${change.revision}`} />}
-          >
-            <PlaceLink place={change} tab="history" />
-          </ChangeRow>
-        ))}
-      </ul>
-    </div>
+      <ul class="time-burst">{rows}</ul>
+    </li>
   );
 }

@@ -88,7 +88,8 @@ function Differences({ kind, from }: { kind: Kind | undefined; from: string }) {
 
 function Row({ line, to }: { line: Difference; to: string }) {
   const { change, resource, namespace, name, fields = [], people = [] } = line;
-  const [isOpen, setOpen] = useState(people.length > 0);
+  const [isOpen, setOpen] = useState(false);
+  const declared = people.length > 0 ? fields.filter((field) => !field.path.startsWith("status")) : [];
   const path = objectPath(resource, namespace, name);
   return (
     <li>
@@ -100,7 +101,7 @@ function Row({ line, to }: { line: Difference; to: string }) {
         </span>
         {people.length > 0 && <b>by {people.join(", ")}</b>}
         <span class="time-actions">
-          {fields.length > 0 && (
+          {fields.length > declared.length && (
             <button type="button" class="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {fields.length} {fields.length === 1 ? "field" : "fields"}
               <span class="visually-hidden"> of {name}</span>
@@ -109,7 +110,7 @@ function Row({ line, to }: { line: Difference; to: string }) {
           {people.length > 0 && <UndoButton options={{ ...about(line), to }} about={`the changes of ${name}`} />}
         </span>
       </div>
-      {isOpen && <Fields fields={fields} />}
+      <Fields fields={isOpen ? fields : declared} />
     </li>
   );
 }

@@ -3,22 +3,25 @@ import { useCluster } from "../shell/context";
 import { go, useRoute } from "../shell/route";
 import { Empty, Problem } from "../ui";
 import { ChangeRow } from "./change-row";
-import { about, authorText, placeOfObject } from "./journal";
+import { about, ask, authorText, type Change, keyOf, type Place, placeOfObject } from "./journal";
 import { Waiting, When } from "./parts";
 import { UndoButton } from "./undo";
 import { undoOfChange } from "./undo-call";
+import { useAnswer } from "./use-answer";
 import { useChanges } from "./use-changes";
 
 const PAGE = 100;
 
-/** The changes of one object. The query's `revision` names one whose diff is open. */
+/** The changes of one object. The query's `revision` names one that is shown first. */
 export default function History(props: ObjectProps) {
   const { moment } = useCluster();
   const { people, revision } = useRoute().query;
-  const changes = useChanges({ ...about(placeOfObject(props)), people: people && "true" }, PAGE, moment);
-  const open = Number(revision) || changes.value?.find(({ origin, patch }) => origin === "person" && patch)?.revision;
+  const place = placeOfObject(props);
+  const changes = useChanges({ ...about(place), people: people && "true" }, PAGE, moment);
+  const open = revision ? undefined : changes.value?.find(({ origin, patch }) => origin === "person" && patch);
   return (
     <div class="time-view">
+      {revision && <Linked place={place} revision={revision} />}
       <label class="time-choice">
         <input type="checkbox" checked={Boolean(people)} onChange={() => go({ people: people ? null : "1" }, true)} /> Only
         changes by people
@@ -28,17 +31,7 @@ export default function History(props: ObjectProps) {
       {changes.value?.[0] && (
         <ol class="time-list time-panel">
           {changes.value.map((change) => (
-            <ChangeRow
-              key={change.revision}
-              change={change}
-              startsOpen={change.revision === open}
-              actions={
-                change.origin === "person" && <UndoButton options={undoOfChange(change)} about={`revision ${change.revision}`} />
-              }
-            >
-              <When at={change.at} place={change} />
-              <span class={`author ${change.origin}`}>{authorText(change)}</span>
-            </ChangeRow>
+            <Row key={change.revision} change={change} startsOpen={change === open} />
           ))}
         </ol>
       )}
@@ -48,5 +41,35 @@ export default function History(props: ObjectProps) {
         </button>
       )}
     </div>
+  );
+}
+
+/** The change that blame or why has led to. It may lie far below in the list. */
+function Linked({ place, revision }: { place: Place; revision: string }) {
+  const { now } = useCluster();
+  const answer = useAnswer(`${keyOf(place)} ${revision}`, null, (signal) =>
+    ask<unknown, Change>(now, "events", { ...about(place), from: revision, to: revision }, signal),
+  );
+  const change = answer.value?.lines[0];
+  return (
+    <div class="time-panel">
+      <h2>Revision {revision}</h2>
+      {answer.value === null ? <Waiting answer={answer} /> : !change && <Empty>The history has no such change.</Empty>}
+      {change && (
+        <ul class="time-list">
+          <Row key={revision} change={change} startsOpen />
+        </ul>
+      )}
+    </div>
+  );
+}
+
+function Row({ change, startsOpen }: { change: Change; startsOpen: boolean }) {
+  const undo = change.origin === "person" && <UndoButton options={undoOfChange(change)} about={`revision ${change.revision}`} />;
+  return (
+    <ChangeRow change={change} startsOpen={startsOpen} actions={undo}>
+      <When at={change.at} place={change} />
+      <span class={`author ${change.origin}`}>{authorText(change)}</span>
+    </ChangeRow>
   );
 }

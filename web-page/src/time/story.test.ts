@@ -12,6 +12,7 @@ test("a summary has the facts, or else the fields", () => {
   expect(summary({ facts: ["updated", "replicas 1 → 3"], patch: { spec: { replicas: 3 } } })).toBe("replicas 1 → 3");
   const patch = { metadata: { generation: 2, labels: { a: null } }, spec: { paused: true, ports: [{}] } };
   expect(summary({ facts: ["updated"], patch })).toBe("metadata.labels.a removed, spec.paused = true, spec.ports");
+  expect(summary({ facts: [], patch: { spec: { containers: [{ image: "web:2" }] } } })).toBe("spec.containers (web:2)");
 });
 
 test("what a user did in one go is undone in one go", () => {

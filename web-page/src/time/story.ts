@@ -9,7 +9,11 @@ const BURST_GAP_MILLIS = 2000;
 function fieldsOf(value: unknown, path: string): string[] {
   if (BOOKKEEPING.test(path)) return [];
   if (value === null) return [`${path} removed`];
-  if (Array.isArray(value)) return [path];
+  if (Array.isArray(value)) {
+    // A patch has whole lists, and does not say which element has changed.
+    const images = path.startsWith("spec.") ? value.flatMap((element) => element?.image ?? []) : [];
+    return [images.length > 0 ? `${path} (${images.join(", ")})` : path];
+  }
   if (typeof value !== "object") return [String(value).length > LONGEST_VALUE ? path : `${path} = ${value}`];
   return Object.entries(value).flatMap(([key, inner]) => fieldsOf(inner, path === "" ? key : `${path}.${key}`));
 }

@@ -117,7 +117,7 @@ function Controls({ extent }: { extent: Extent }) {
   };
 
   return (
-    <section class="timeline" aria-label="Timeline">
+    <section class={time === null ? "timeline at-present" : "timeline"} aria-label="Timeline">
       <div class="timeline-bar">
         <div class="timeline-buttons">
           <Action act={() => toMark(-1)} can={nearMark(-1) !== undefined}>
@@ -131,6 +131,7 @@ function Controls({ extent }: { extent: Extent }) {
           </Action>
         </div>
         <select
+          class="timeline-speed"
           aria-label="Speed of the play"
           value={play.speed}
           onChange={(event) => play.setSpeed(Number(event.currentTarget.value))}

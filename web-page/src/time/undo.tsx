@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { Refusal, reason } from "../api/api";
+import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
 import { useCluster } from "../shell/context";
 import { go } from "../shell/route";
@@ -22,11 +23,16 @@ const NOTES: Record<UndoAnswer["notes"][number]["type"], [Tone, string]> = {
 
 /** A button that opens the plan of an undo. @param about completes its name for screen readers */
 export function UndoButton({ options, label = "Undo", about = "" }: { options: UndoOptions; label?: string; about?: string }) {
+  const { kinds, can } = useCluster();
   // The list around the button goes on changing, also through the undo itself.
   const [opened, setOpened] = useState<UndoOptions | null>(null);
+  const kind = kindByKey(kinds, options.object?.split("/")[0] ?? "");
+  const mayWrite = (each: Kind) => ["patch", "update", "create", "delete"].some((verb) => can(verb, each, options.namespace));
+  // Without a kind, the right to create says nothing: everybody may create reviews.
+  if (kind ? !mayWrite(kind) : !kinds.some((each) => can("patch", each, options.namespace))) return null;
   return (
     <>
-      <button type="button" class="undo-button" onClick={() => setOpened(options)}>
+      <button type="button" onClick={() => setOpened(options)}>
         {label}…<span class="visually-hidden"> {about}</span>
       </button>
       {opened && <UndoDialog options={opened} onClose={() => setOpened(null)} />}
