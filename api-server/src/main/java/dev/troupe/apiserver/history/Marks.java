@@ -2,6 +2,7 @@ package dev.troupe.apiserver.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.history.Origin;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The notable changes of a period: for each type and each step of time, how many there were, and the last of them. */
 final class Marks {
@@ -77,8 +79,8 @@ final class Marks {
             case PERSON -> fact(entry, _ -> Origin.of(entry).isPerson() && !NOISE.contains(resource));
             case ROLLOUT ->
                 ROLLING.contains(resource) && changesTemplate(entry) ? Optional.of("new template") : Optional.empty();
-            case FAILURE -> fact(entry, fact -> isFailure(fact, entry));
-            case NODE -> fact(entry, fact -> resource.equals(Resources.NODES) && isLoss(fact, entry));
+            case FAILURE -> fact(entry, fact -> isFailure(fact, entry)).or(() -> stuckContainer(entry));
+            case NODE -> resource.equals(Resources.NODES) ? loss(entry) : Optional.empty();
         };
     }
 
@@ -89,6 +91,19 @@ final class Marks {
     private static boolean changesTemplate(JournalEntry entry) {
         JsonNode patch = entry.event().mergePatch();
         return patch != null && patch.path("spec").has("template");
+    }
+
+    /** No fact tells of an image that cannot be pulled, or of a container that crashes before it was seen to run. */
+    private static Optional<String> stuckContainer(JournalEntry entry) {
+        JsonNode patch = entry.event().mergePatch();
+        if (patch == null || !entry.key().resource().equals(Resources.PODS)) {
+            return Optional.empty();
+        }
+        return Stream.of("initContainerStatuses", "containerStatuses")
+                .flatMap(list -> patch.path("status").path(list).valueStream())
+                .map(container -> container.at("/state/waiting/reason").asText())
+                .filter(reason -> reason.endsWith("BackOff") || reason.contains("Err"))
+                .findFirst();
     }
 
     private static boolean isFailure(DomainEvent fact, JournalEntry entry) {
@@ -102,11 +117,14 @@ final class Marks {
         return ended && !entry.object().header().terminating();
     }
 
-    /** A node that starts says Ready=False. Unknown means that it does not answer. */
-    private static boolean isLoss(DomainEvent fact, JournalEntry entry) {
-        return !entry.exists()
-                || (fact instanceof DomainEvent.ConditionChanged(String type, String status, String _)
-                        && type.equals("Ready")
-                        && status.equals("Unknown"));
+    /** A node that starts says Ready=False. Unknown means that it does not answer. Only pods have facts about conditions. */
+    private static Optional<String> loss(JournalEntry entry) {
+        if (!entry.exists()) {
+            return Optional.of("deleted");
+        }
+        return Optional.ofNullable(entry.event().mergePatch())
+                .map(patch -> Conditions.in(patch.at("/status/conditions"), "Ready"))
+                .filter(ready -> Json.text(ready, "status").equals("Unknown"))
+                .map(_ -> "does not answer");
     }
 }

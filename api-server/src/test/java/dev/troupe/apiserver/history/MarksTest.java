@@ -34,6 +34,10 @@ class MarksTest {
         return entry;
     }
 
+    private static String ready(String status) {
+        return "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"" + status + "\"}]}}";
+    }
+
     private List<String> marksOf(JournalEntry... rows) {
         for (JournalEntry row : rows) {
             marks.take(row, _ -> true);
@@ -51,9 +55,20 @@ class MarksTest {
                         row(2, NODE, "pods", CRASH, "{}"),
                         row(9, NODE, "pods", CRASH, "{}"),
                         row(10, NODE, "pods", CRASH, "{}"),
-                        row(11, NODE, "nodes", new DomainEvent.ConditionChanged("Ready", "Unknown", ""), "{}")))
+                        row(11, NODE, "nodes", updated, ready("Unknown"))))
                 .containsExactly(
                         "person at 1 x1", "rollout at 1 x1", "failure at 9 x2", "failure at 10 x1", "node at 11 x1");
+    }
+
+    @Test
+    void aContainerThatCannotStartIsAFailure() {
+        String patch = "{\"status\":{\"containerStatuses\":[{\"state\":{\"waiting\":{\"reason\":\"WHY\"}}}]}}";
+        DomainEvent updated = new DomainEvent.Updated("status");
+        assertThat(marksOf(
+                        row(1, NODE, "pods", updated, patch.replace("WHY", "ContainerCreating")),
+                        row(2, NODE, "pods", updated, patch.replace("WHY", "ErrImagePull")),
+                        row(3, NODE, "pods", updated, patch.replace("WHY", "CrashLoopBackOff"))))
+                .containsExactly("failure at 3 x2");
     }
 
     @Test
@@ -62,7 +77,7 @@ class MarksTest {
                         row(1, "operator", "leases.coordination.k8s.io", new DomainEvent.Updated(""), "{}"),
                         row(2, NODE, "pods", new DomainEvent.ContainerExited("web", 0, "Completed"), "{}"),
                         row(3, NODE, "pods", CRASH, "{\"metadata\":{\"deletionTimestamp\":\"2026-12-01T00:00:00Z\"}}"),
-                        row(4, NODE, "nodes", new DomainEvent.ConditionChanged("Ready", "False", ""), "{}")))
+                        row(4, NODE, "nodes", new DomainEvent.Updated("status"), ready("False"))))
                 .isEmpty();
     }
 
