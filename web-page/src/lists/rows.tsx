@@ -9,6 +9,7 @@ import { type Field, windowOf } from "./cells";
 /** As in lists.css. */
 const ROW_HEIGHT = 34;
 const WIDEST_CHARACTERS = 50;
+const NARROW_CHARACTERS = 24;
 
 /** As in the style sheets. */
 export const isNarrow = () => window.innerWidth <= 760;
@@ -28,15 +29,53 @@ interface Props {
 function widthsOf(fields: Field[], rows: Row[]): number[] {
   return fields.map(({ name, text, tone }, index) => {
     const longest = rows.reduce((most, row) => Math.max(most, text(row, null).length), 0);
-    const widest = index === 0 && isNarrow() ? 24 : WIDEST_CHARACTERS;
+    const widest = index === 0 && isNarrow() ? NARROW_CHARACTERS : WIDEST_CHARACTERS;
     return Math.ceil(Math.max(name.length * 7.5 + 14, Math.min(longest + 1, widest) * (tone ? 8 : 7.5) + (tone ? 16 : 0)) + 24);
   });
+}
+
+interface LineProps extends Pick<Props, "fields" | "linked"> {
+  row: Row;
+  index: number;
+  isTabStop: boolean;
+  link: string;
+  now: number | null;
+  move: { current: (event: KeyboardEvent, from: number) => void };
+}
+
+/** A row. Scrolling does not draw it again. */
+function Line({ row, index, isTabStop, link, fields, linked, now, move }: LineProps) {
+  return useMemo(() => {
+    const content = (field: Field, text: string) => {
+      if (field === linked) {
+        return (
+          <a href={link} tabIndex={isTabStop ? 0 : -1} onKeyDown={(event) => move.current(event, index)}>
+            {text || row.metadata.name}
+          </a>
+        );
+      }
+      if (text === "<none>" || text === "<unknown>") return <span class="muted">{text}</span>;
+      return field.tone && text !== "" ? <Badge tone={field.tone(row)}>{text}</Badge> : text;
+    };
+    return (
+      <tr aria-rowindex={index + 2}>
+        {fields.map((field) => {
+          const text = field.text(row, now);
+          return (
+            <td key={field.name} title={text.length > NARROW_CHARACTERS ? text : undefined}>
+              {content(field, text)}
+            </td>
+          );
+        })}
+      </tr>
+    );
+  }, [row, index, isTabStop, link, fields, linked, now, move]);
 }
 
 /** A table that draws only the rows in view. It is one stop for the tab key, and the arrow keys go through its rows. */
 export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Props) {
   const clock = useClock(1000);
-  const now = useCluster().moment === null ? clock : null;
+  const now = useCluster().moment === null ? clock - (clock % 1000) : null;
   const box = useRef<HTMLDivElement>(null);
   const [topRow, setTopRow] = useState(0);
   const [active, setActive] = useState(0);
@@ -61,18 +100,8 @@ export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Pr
     wantsFocus.current = true;
     setActive(to);
   };
-  const cell = (field: Field, row: Row, index: number) => {
-    const text = field.text(row, now);
-    if (field === linked) {
-      return (
-        <a href={linkOf(row)} tabIndex={index === tabStop ? 0 : -1} onKeyDown={(event) => move(event, index)}>
-          {text || row.metadata.name}
-        </a>
-      );
-    }
-    if (text === "<none>" || text === "<unknown>") return <span class="muted">{text}</span>;
-    return field.tone && text !== "" ? <Badge tone={field.tone(row)}>{text}</Badge> : text;
-  };
+  const latestMove = useRef(move);
+  latestMove.current = move;
   const undrawn = { "--above": `${first * ROW_HEIGHT}px`, "--below": `${(rows.length - last) * ROW_HEIGHT}px` };
   return (
     <div class="rows" ref={box} onScroll={(event) => setTopRow(Math.floor(event.currentTarget.scrollTop / ROW_HEIGHT))}>
@@ -95,13 +124,17 @@ export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Pr
         </thead>
         <tbody style={undrawn}>
           {rows.slice(first, last).map((row, offset) => (
-            <tr key={title(row)} aria-rowindex={first + offset + 2}>
-              {fields.map((field) => (
-                <td key={field.name} title={field.text(row, null).length > 24 ? field.text(row, null) : undefined}>
-                  {cell(field, row, first + offset)}
-                </td>
-              ))}
-            </tr>
+            <Line
+              key={title(row)}
+              row={row}
+              index={first + offset}
+              isTabStop={first + offset === tabStop}
+              link={linkOf(row)}
+              fields={fields}
+              linked={linked}
+              now={now}
+              move={latestMove}
+            />
           ))}
         </tbody>
       </table>

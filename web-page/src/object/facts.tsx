@@ -39,7 +39,12 @@ export function Facts({ kind, object }: ObjectProps) {
         <Fact name="Created">
           {creationTimestamp && (
             <>
-              {new Date(creationTimestamp).toLocaleString()}, <Age time={creationTimestamp} /> old
+              {new Date(creationTimestamp).toLocaleString(undefined, {
+                dateStyle: "medium",
+                timeStyle: "medium",
+                hourCycle: "h23",
+              })}
+              , <Age time={creationTimestamp} /> old
             </>
           )}
         </Fact>

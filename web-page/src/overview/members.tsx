@@ -3,6 +3,7 @@ import { useGet } from "../api/use-get";
 import { useCluster } from "../shell/context";
 import { Badge, Card } from "../ui";
 import { ObjectLink } from "../ui/object-link";
+import type { Trouble } from "./troubles";
 
 /** The control nodes that replicate the journal. */
 export interface Members {
@@ -20,9 +21,16 @@ export function useMembers(): Members | undefined {
   return value && { failuresTolerated: 0, members: [], ...value };
 }
 
+/** The members that do not answer. */
+export function silentMembers(members: Members | undefined): Trouble[] {
+  const why = "This member of the control plane does not answer the others.";
+  const silent = members?.members.filter(({ answers }) => !answers) ?? [];
+  return silent.map(({ name }) => ({ subject: { kind: "Member", name }, text: "No answer", tone: "bad", why, pods: [] }));
+}
+
 function safety({ failuresTolerated: count }: Members): string {
   if (count < 0) return "Has no majority, and cannot write";
-  return count === 0 ? "Stops if a voter fails" : `Survives the loss of ${count} control node${count === 1 ? "" : "s"}`;
+  return count === 0 ? "One more failure stops it" : `Survives the loss of ${count} control node${count === 1 ? "" : "s"}`;
 }
 
 function state({ answers, lag }: Members["members"][number]): [Tone, string] {

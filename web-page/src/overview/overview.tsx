@@ -14,7 +14,7 @@ import { Card, Problem } from "../ui";
 import { useClock } from "../ui/age";
 import { Icon } from "../ui/icon";
 import { Boundary } from "../ui/lazy";
-import { ControlPlane, useMembers } from "./members";
+import { ControlPlane, silentMembers, useMembers } from "./members";
 import { Nodes } from "./nodes";
 import { TroubleList } from "./trouble-list";
 import { troubles } from "./troubles";
@@ -78,20 +78,21 @@ export function Overview() {
   const members = useMembers();
   const others = [nodes, deployments, statefulSets, daemonSets, jobs, claims];
   const lists = [pods, ...others];
-  const found = troubles(
-    pods.objects,
-    others.flatMap(({ objects }) => objects),
-    warnings.objects,
-    now,
+  const found = silentMembers(members).concat(
+    troubles(
+      pods.objects,
+      others.flatMap(({ objects }) => objects),
+      warnings.objects,
+      now,
+    ),
   );
-  const silent = members?.members.filter(({ answers }) => !answers).length ?? 0;
   const problems = [...new Set(lists.map(({ problem }) => problem))].filter(Boolean);
 
   const verdict = (): [Tone, string] => {
     const where = namespace ? ` in ${namespace}` : "";
     if (lists.some(({ loaded }) => !loaded)) return ["unknown", "Loading…"];
-    const count = found.length + silent;
-    const tone = silent > 0 || found[0]?.tone === "bad" ? "bad" : "busy";
+    const count = found.length;
+    const tone = found[0]?.tone === "bad" ? "bad" : "busy";
     if (count > 0) return [tone, `${count} problem${count === 1 ? "" : "s"}`];
     if (pods.forbidden) return ["unknown", `You may not list pods${where || " in all namespaces. Enter one at the top"}.`];
     return problems.length > 0

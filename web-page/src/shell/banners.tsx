@@ -6,7 +6,7 @@ import { Icon } from "../ui/icon";
 import { useCluster } from "./context";
 import { go } from "./route";
 
-const stamp = (time: Date) => time.toLocaleString(undefined, { dateStyle: "medium", timeStyle: "long" });
+const stamp = (time: Date) => time.toLocaleString(undefined, { dateStyle: "medium", timeStyle: "long", hourCycle: "h23" });
 
 /** Says whenever the page does not show the present: in the past, and without a connection. */
 export function Banners({ isPast, isFinding }: { isPast: boolean; isFinding: boolean }) {
@@ -20,8 +20,8 @@ export function Banners({ isPast, isFinding }: { isPast: boolean; isFinding: boo
           <p class="banner lost">
             <Icon name="warning" />
             <span>
-              <strong>No connection to the cluster</strong> since {lost.toLocaleTimeString()}. What you see may be out of date.
-              The page keeps trying.
+              <strong>No connection to the cluster</strong> since {lost.toLocaleTimeString(undefined, { hourCycle: "h23" })}. What
+              you see may be out of date. The page keeps trying.
             </span>
           </p>
         )}
