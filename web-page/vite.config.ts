@@ -1,28 +1,19 @@
 import { defineConfig, type Plugin } from "vite";
 
 const BLOCKED = /(\w+)\.setAttribute\("style",`\$\{\1\.getAttribute\("style"\)\|\|""\}\$\{(\w+)\};`\)/;
+const STYLE_ELEMENT = '.createElement("style")';
 
-/** The terminal sets colours in a way that the page's security policy blocks. The same result is allowed in another. */
-const terminalColours: Plugin = {
-  name: "terminal-colours",
-  transform(code, id) {
-    if (!id.endsWith("/xterm.mjs")) return null;
-    if (!BLOCKED.test(code)) this.error("xterm has changed: does it still set style attributes as text?");
-    return code.replace(BLOCKED, "$1.style.cssText+=$2");
-  },
-};
-
-/** The licences of all libraries in the build, which their copies must contain. */
-const LICENCES = "licences.txt";
-
-/** A jar cannot list a directory, so the server reads the names of the page's files from this one. */
-const fileList: Plugin = {
-  name: "file-list",
-  generateBundle: {
-    order: "post",
-    handler(_options, bundle) {
-      const names = [...new Set([...Object.keys(bundle), LICENCES])].sort();
-      this.emitFile({ type: "asset", fileName: "files.txt", source: `${names.join("\n")}\n` });
+/**
+ * The terminal writes styles as text, which the page's security policy blocks. This sets attributes in a way that is allowed, and
+ * puts the text of style elements into inert ones, where terminal.ts finds it.
+ */
+const terminalStyles: Plugin = {
+  name: "terminal-styles",
+  transform: {
+    filter: { id: /\/xterm\.mjs$/ },
+    handler(code) {
+      if (!BLOCKED.test(code) || !code.includes(STYLE_ELEMENT)) this.error("xterm has changed: how does it set styles?");
+      return code.replace(BLOCKED, "$1.style.cssText+=$2").replaceAll(STYLE_ELEMENT, '.createElement("template")');
     },
   },
 };
@@ -31,11 +22,12 @@ const fileList: Plugin = {
 // changes files and does not replace them.
 export default defineConfig({
   base: "./",
-  plugins: [terminalColours, fileList],
+  plugins: [terminalStyles],
   build: {
     outDir: "../api-server/src/main/resources/dev/troupe/apiserver/page",
     emptyOutDir: true,
-    license: { fileName: LICENCES },
+    // Copies of the libraries must contain their licences.
+    license: { fileName: "licences.txt" },
     cssCodeSplit: false,
     // Older targets would get light-dark() rewritten.
     cssTarget: ["chrome123", "firefox120", "safari17.5"],

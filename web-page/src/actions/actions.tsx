@@ -1,7 +1,9 @@
 import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
+import { kindKey } from "../api/discovery";
 import type { ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
+import { UndoButton } from "../time/undo";
 import { Cordon, Delete, type DialogProps, Restart, Scale, Uncordon } from "./dialogs";
 import { Drain } from "./drain-dialog";
 import { type ActionName, offered } from "./offered";
@@ -16,10 +18,14 @@ export default function Actions(props: ObjectProps) {
 }
 
 function Buttons(props: ObjectProps) {
-  const names = offered(useCluster(), props);
+  const cluster = useCluster();
+  const { namespace, name, ownerReferences } = props.object.metadata;
+  const names = offered(cluster, props);
   const [open, setOpen] = useState<ActionName | null>(null);
   const [said, setSaid] = useState("");
   if (names.length === 0) return null;
+  // What a controller writes is undone at the object that it follows.
+  const hasUndo = cluster.canRead("/troupe/events") && !ownerReferences?.some(({ controller }) => controller);
   const Open = open && DIALOGS[open];
   const close = (isDone: boolean) => {
     setSaid(isDone ? `${open}: the server has accepted it.` : "");
@@ -27,6 +33,7 @@ function Buttons(props: ObjectProps) {
   };
   return (
     <div class="object-actions">
+      {hasUndo && <UndoButton options={{ object: `${kindKey(props.kind)}/${name}`, namespace }} about="the last change" />}
       {names.map((name) => (
         <button
           key={name === "Uncordon" ? "Cordon" : name}

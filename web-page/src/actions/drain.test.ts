@@ -53,10 +53,10 @@ async function drained(lists: (KubeObject[] | null)[]) {
   return { isDone, evicted, reports: [...reports] };
 }
 
-test("a drain waits for budgets, outlasts a lost connection, and ends when the pods are gone", async () => {
+test("a drain waits for budgets, outlasts a lost connection, and ends when the first pods are gone", async () => {
   const [web, db, agent] = [pod("web", "ReplicaSet"), pod("db", "StatefulSet"), pod("agent", "DaemonSet")];
   const stopping = { ...db, metadata: { ...db.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" } };
-  expect(await drained([[web, db, agent], null, [db, agent], [stopping, agent], [agent]])).toEqual({
+  expect(await drained([[web, db, agent], null, [db, agent], [stopping, agent], [agent, pod("later", "ReplicaSet")]])).toEqual({
     isDone: true,
     evicted: ["uid-web", "uid-db", "uid-db"],
     reports: [

@@ -28,7 +28,7 @@ export interface Eviction {
 
 const ROUND_MILLIS = 2000;
 
-export async function podsOn(api: Api, node: string, signal: AbortSignal): Promise<KubeObject[]> {
+async function podsOn(api: Api, node: string, signal: AbortSignal): Promise<KubeObject[]> {
   const query = new URLSearchParams({ fieldSelector: `spec.nodeName=${node}` });
   return (await api.json<{ items: KubeObject[] }>(`/api/v1/pods?${query}`, signal)).items;
 }
@@ -48,7 +48,8 @@ async function evict(api: Api, pod: KubeObject): Promise<Eviction> {
 }
 
 /**
- * Evicts the pods of a cordoned node until they are gone, or until the signal. Evictions that are refused are repeated.
+ * Evicts the pods that a cordoned node has now until they are gone, or until the signal. Evictions that are refused are
+ * repeated. Pods that come later are left alone: one that tolerates the cordon would be replaced and evicted for ever.
  *
  * @param acceptsLoss whether to evict pods that nothing replaces, or that have data
  * @param report receives all evictions after each step, and why the cluster cannot be read
@@ -65,7 +66,8 @@ export async function drain(
   const tell = (problem = "") => report([...all.values()], problem);
   while (!signal.aborted) {
     try {
-      const pods = (await podsOn(api, node, signal)).filter((pod) => !fateOf(pod).stays);
+      const isMeant = (pod: KubeObject) => (all.size === 0 ? !fateOf(pod).stays : all.has(pod.metadata.uid));
+      const pods = (await podsOn(api, node, signal)).filter(isMeant);
       const left = new Set(pods.map(({ metadata }) => metadata.uid));
       for (const [uid, { pod }] of all) if (!left.has(uid)) all.set(uid, { pod, state: "Gone", why: "" });
       for (const pod of pods) if (!all.has(pod.metadata.uid)) all.set(pod.metadata.uid, { pod, state: "Waiting", why: "" });

@@ -50,9 +50,9 @@ function Charts({ kind, object, path }: ObjectProps & { path: string }) {
           <Chart title="Memory" field="bytes" scale={MEMORY} {...{ samples, isCurrent }} {...lines("memory")} />
           <p class="muted">
             {!isNode && kindKey(kind) !== "pods" && "The sum of its pods. "}
-            The cluster keeps no history of these figures. This page has read them every {SAMPLE_SECONDS} seconds since{" "}
-            {new Date(first.time * 1000).toLocaleTimeString(undefined, { hourCycle: "h23" })}, and keeps an hour while it is open.
-            1000m is one core.
+            1000m is one core. The cluster keeps no history of these figures. This page has read them every {SAMPLE_SECONDS}{" "}
+            seconds since {new Date(first.time * 1000).toLocaleTimeString(undefined, { hourCycle: "h23" })}, and keeps an hour
+            while it is open.
           </p>
         </>
       ) : (

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import type { KubeObject } from "../api/objects";
-import { memory, quantity, usages, usageText } from "./usage";
+import { memory, quantity, usages } from "./usage";
 
 test("quantities are numbers with units", () => {
   const texts = ["2", "250m", "12345n", "1.5Gi", "128974848", "129e6", "129M", "1E", "-1k", "1e-3"];
@@ -19,10 +18,8 @@ test("a pod uses what its containers use", () => {
       { metadata: { name: "web", namespace: "shop" }, containers: [container, container] },
     ]),
   );
-  const object = (status: KubeObject["status"]) => ({ status: status ?? {} }) as KubeObject;
-  expect(usageText(found.get("shop/web"), object({}))).toBe("0.25 cores, 2 MiB");
-  expect(usageText(found.get("node-1"), object({ allocatable: { cpu: "2", memory: "4Gi" } }))).toBe(
-    "1.5 of 2 cores, 1 GiB of 4 GiB",
-  );
-  expect(usageText(found.get("node-2"), object({}))).toBe("");
+  expect(Object.fromEntries(found)).toEqual({
+    "node-1": { cores: 1.5, bytes: 2 ** 30 },
+    "shop/web": { cores: 0.25, bytes: 2 * 2 ** 20 },
+  });
 });

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
-import { type Api, Refusal, reason } from "../api/api";
-import type { KubeObject } from "../api/objects";
+import type { Api } from "../api/api";
+import { kindByKey, pathOf } from "../api/discovery";
+import { useCluster } from "../shell/context";
 
 /** What a node or a pod uses. */
 export interface Usage {
@@ -27,17 +28,6 @@ export function memory(bytes: number): string {
   return `${Number((bytes / 1024 ** power).toPrecision(3))} ${BINARY[power]}B`;
 }
 
-const cores = (amount: number) => Number(amount.toFixed(2));
-
-/** The usage as a text, for a node together with what it has. */
-export function usageText(usage: Usage | undefined, { status }: KubeObject): string {
-  if (usage === undefined) return "";
-  const { cpu, memory: all } = status?.allocatable ?? {};
-  const of = (whole: string | undefined, text: (amount: number) => string | number) =>
-    whole === undefined ? "" : ` of ${text(quantity(whole))}`;
-  return `${cores(usage.cores)}${of(cpu, cores)} cores, ${memory(usage.bytes)}${of(all, memory)}`;
-}
-
 export interface Metrics {
   metadata: { name: string; namespace?: string };
   usage?: { cpu: string; memory: string };
@@ -53,35 +43,25 @@ export function usages(items: Metrics[]): [string, Usage][] {
   });
 }
 
-interface Load {
-  usage: Map<string, Usage>;
-  problem: string;
-}
+const NONE = new Map<string, Usage>();
 
-const NONE: Load = { usage: new Map(), problem: "" };
-
-/** What nodes and pods use now. Nothing if the cluster does not measure it, or if it is not shown. */
-export function useUsage(api: Api, namespace: string, shown: boolean): Load {
-  const [load, setLoad] = useState(NONE);
+/** What nodes and pods use now. Nothing if the cluster does not measure it, if the user may not read it, or if it is not shown. */
+export function useUsage(api: Api, namespace: string, shown: boolean): { usage: Map<string, Usage> } {
+  const { kinds, can } = useCluster();
+  const [usage, setUsage] = useState(NONE);
+  const paths = ["nodes", "pods"].flatMap((resource) => {
+    const kind = kindByKey(kinds, `${resource}.metrics.k8s.io`);
+    return shown && kind && can("list", kind, namespace) ? [pathOf(kind, namespace)] : [];
+  });
   useEffect(() => {
-    setLoad(NONE);
-    if (!shown) return;
+    setUsage(NONE);
+    if (paths.length === 0) return;
     const end = new AbortController();
-    const pods = namespace === "" ? "pods" : `namespaces/${encodeURIComponent(namespace)}/pods`;
+    const itemsOf = async (path: string) => (await api.json<{ items: Metrics[] }>(path, end.signal)).items;
     const read = async () => {
       if (document.hidden) return;
-      const usage = new Map<string, Usage>();
-      let problem = "";
-      for (const what of ["nodes", pods]) {
-        try {
-          const { items } = await (await api.get(`/apis/metrics.k8s.io/v1beta1/${what}`, end.signal)).json();
-          for (const [name, amount] of usages(items)) usage.set(name, amount);
-        } catch (failure) {
-          const isMissing = failure instanceof Refusal && (failure.code === 404 || failure.code === 503);
-          if (!isMissing) problem = reason(failure);
-        }
-      }
-      if (!end.signal.aborted) setLoad({ usage, problem });
+      const lists = await Promise.all(paths.map((path) => itemsOf(path).catch(() => [])));
+      if (!end.signal.aborted) setUsage(new Map(usages(lists.flat())));
     };
     void read();
     const timer = setInterval(read, PAUSE_MILLIS);
@@ -89,6 +69,6 @@ export function useUsage(api: Api, namespace: string, shown: boolean): Load {
       end.abort();
       clearInterval(timer);
     };
-  }, [api, namespace, shown]);
-  return load;
+  }, [api, paths.join()]);
+  return { usage };
 }

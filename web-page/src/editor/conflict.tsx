@@ -20,7 +20,7 @@ export function Conflict({ draft: { base, text }, theirs, resolve }: Props) {
         <strong>Not saved: the object has changed since you began.</strong> Your text is kept.
         {merged === null && " Both changes touch the same lines."}
       </p>
-      <Diff before={base} after={theirs} />
+      <Diff before={withVersionOf(base, theirs)} after={theirs} />
       <div class="toolbar">
         {merged !== null && (
           <button type="button" class="primary" onClick={() => resolve(merged)}>

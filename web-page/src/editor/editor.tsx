@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { useAttempt } from "../actions/attempt";
 import { type Api, longer, pause, Refusal, reason, SHORTEST_PAUSE, warnings } from "../api/api";
 import { pathOf } from "../api/discovery";
@@ -8,10 +8,8 @@ import Diff from "../time/diff";
 import { Action, Dialog, Problem } from "../ui";
 import { Conflict } from "./conflict";
 import { useDraft } from "./drafts";
-import { parseExactly, withoutOwners } from "./yaml";
+import { replace, yamlOf } from "./replace";
 import { YamlField } from "./yaml-field";
-
-const yaml = async (response: Response) => withoutOwners(parseExactly(await response.text()));
 
 /** The text of an object, read again for each of its versions. The object of the page has lost digits of large numbers. */
 function useStored(api: Api, path: string, version: string) {
@@ -21,7 +19,7 @@ function useStored(api: Api, path: string, version: string) {
     const read = async () => {
       for (let wait = SHORTEST_PAUSE; !end.signal.aborted; wait = longer(wait)) {
         try {
-          return setStored({ text: await yaml(await api.get(path, end.signal)), problem: "" });
+          return setStored({ text: await yamlOf(await api.get(path, end.signal)), problem: "" });
         } catch (failure) {
           if (end.signal.aborted) return;
           setStored(({ text }) => ({ text, problem: reason(failure) }));
@@ -52,6 +50,7 @@ function ObjectEditor({ kind, object }: ObjectProps) {
   const [review, setReview] = useState<string[] | null>(null);
   /** the object as it is now, after somebody else has changed it */
   const [theirs, setTheirs] = useState("");
+  const first = useRef<HTMLButtonElement>(null);
   const mayChange = moment === null && kind.verbs.includes("update") && can("update", kind, namespace);
   const draft = moment === null ? kept : undefined;
   const { base, text } = draft ?? { base: stored.text, text: stored.text };
@@ -59,15 +58,10 @@ function ObjectEditor({ kind, object }: ObjectProps) {
   const put = (onlyCheck: boolean, accepted: (response: Response) => Promise<string>) =>
     attempt(async () => {
       setTheirs("");
-      try {
-        return await accepted(await now.put(path, text, onlyCheck));
-      } catch (failure) {
-        setReview(null);
-        const present = failure instanceof Refusal && failure.code === 409 ? await yaml(await now.get(path)) : base;
-        if (present === base) throw failure;
-        setTheirs(present);
-        return "";
-      }
+      const result = await replace(now, path, { base, text }, onlyCheck).finally(() => setReview(null));
+      if (result instanceof Response) return accepted(result);
+      setTheirs(result.theirs);
+      return "";
     });
   const check = () => put(true, async (response) => ["The server accepts this.", ...warnings(response)].join(" "));
   const ask = () =>
@@ -77,9 +71,8 @@ function ObjectEditor({ kind, object }: ObjectProps) {
     });
   const save = () =>
     put(false, async (response) => {
-      stored.show(await yaml(response));
+      stored.show(await yamlOf(response));
       keep(null);
-      setReview(null);
       return ["Saved.", ...warnings(response)].join(" ");
     });
   const discard = () => {
@@ -95,13 +88,14 @@ function ObjectEditor({ kind, object }: ObjectProps) {
     stored.show(theirs);
     keep({ base: theirs, text: resolved });
     setTheirs("");
+    first.current?.focus();
   };
   const canAct = draft !== undefined && !busy;
   return (
     <div class="editor">
       {mayChange ? (
         <div class="toolbar">
-          <button type="button" class="primary" aria-disabled={!canAct} onClick={() => canAct && ask()}>
+          <button type="button" class="primary" ref={first} aria-disabled={!canAct} onClick={() => canAct && ask()}>
             Review and save
           </button>
           <Action act={check} can={canAct}>

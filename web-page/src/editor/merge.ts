@@ -37,9 +37,15 @@ export function merge(base: string, mine: string, theirs: string): string | null
   return [...parts.flat(), ...lines.slice(last?.end ?? 0)].join("\n");
 }
 
+const STATUS = /^status:.*\n(?: .*\n|\n)*/m;
 const VERSION = /^ {2}resourceVersion: .*$/m;
 
 /** A text with the resourceVersion of another, so that the server lets it replace that. */
 export function withVersionOf(text: string, other: string): string {
   return text.replace(VERSION, (own) => VERSION.exec(other)?.[0] ?? own);
+}
+
+/** Whether two texts of an object differ in nothing but what the cluster reports. */
+export function differsOnlyInStatus(a: string, b: string): boolean {
+  return withVersionOf(a, b).replace(STATUS, "") === b.replace(STATUS, "");
 }

@@ -5,6 +5,8 @@ import type { Source } from "./sources";
 export interface Line {
   id: number;
   source: Source;
+  /** that of the source's name, in degrees */
+  hue: number;
   time: string;
   /** the time as a text that sorts */
   rank: string;

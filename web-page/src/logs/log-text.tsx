@@ -3,8 +3,10 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Line, marked } from "./lines";
 import type { Source } from "./sources";
 
-/** So many lines are drawn at first, and so many more on request. */
-const PAGE = 1000;
+/** So many lines are drawn while the log is followed. Few, since a busy log replaces all of them each time. */
+const NEWEST = 200;
+/** So many more are drawn each time that the user reaches the top. */
+const EARLIER = 1000;
 
 interface Look {
   find: RegExp | null;
@@ -15,15 +17,13 @@ interface Look {
 
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "medium", hourCycle: "h23" });
 
-const hue = (text: string) => [...text].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0) * 47) % 360, 0);
-
 function draw(line: Line, { find, showsTimes, nameOf }: Look): VNode {
   const name = nameOf(line.source);
   return (
     <div key={line.id}>
       {showsTimes && <span class="muted" title={line.time}>{`${CLOCK.format(Date.parse(line.time) || 0)} `}</span>}
       {name !== "" && (
-        <span class="ansi-colour" title={line.source.pod} style={{ "--colour": `oklch(0.6 0.12 ${hue(name)})` }}>
+        <span class="ansi-colour" title={line.source.pod} style={{ "--colour": `oklch(0.6 0.12 ${line.hue})` }}>
           {`${name} `}
         </span>
       )}
@@ -53,7 +53,7 @@ interface Props extends Look {
 /** The newest lines of a log. They stand still while the user has scrolled away from the end. */
 export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }: Props) {
   const [held, setHeld] = useState<Line[] | null>(null);
-  const [amount, setAmount] = useState(PAGE);
+  const [amount, setAmount] = useState(NEWEST);
   const box = useRef<HTMLDivElement>(null);
   /** the distance from the end that is to stay when earlier lines appear */
   const anchor = useRef<number | null>(null);
@@ -76,17 +76,18 @@ export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }:
   });
   const resume = () => {
     setHeld(null);
-    setAmount(PAGE);
+    setAmount(NEWEST);
   };
   const scrolled = ({ currentTarget: { scrollTop, clientHeight, scrollHeight } }: { currentTarget: HTMLElement }) => {
     if (scrollTop + clientHeight > scrollHeight - 10) resume();
+    else if (scrollTop === 0 && all.length > amount) showEarlier();
     else if (scrollTop < top.current) setHeld(all);
     top.current = scrollTop;
   };
   const showEarlier = () => {
     anchor.current = box.current && box.current.scrollHeight - box.current.scrollTop;
     setHeld(all);
-    setAmount(amount + PAGE);
+    setAmount(amount + EARLIER);
   };
   return (
     <div class="log-frame">

@@ -9,6 +9,9 @@ import type { Source } from "./sources";
 const REDRAW_MILLIS = 250;
 /** Over HTTP/1.1, as behind `troupe ui`, a browser has six connections for all its tabs. Logs must not hold them. */
 const POLL_MILLIS = 1000;
+const FIRST_HUE = 260;
+/** Keeps any number of hues far apart. */
+const GOLDEN_ANGLE = 137.5;
 
 type Choice = Pick<LogChoice, "previous" | "follow" | "lines">;
 
@@ -22,6 +25,7 @@ class Collector {
   private fresh: Line[] = [];
   private freshCharacters = 0;
   private count = 0;
+  private started = 0;
   private hasChanged = false;
 
   constructor(
@@ -62,11 +66,12 @@ class Collector {
     if (this.left.delete(key)) this.lines = this.lines.filter((line) => line.source.key !== key);
     const reader = new AbortController();
     this.readers.set(key, reader);
+    const hue = (FIRST_HUE + GOLDEN_ANGLE * this.started++) % 360;
     const spansOf = ansiReader();
     const add = (raw: string, time: string) => {
       const spans = spansOf(clipped(raw));
       const text = spans.map((span) => span.text).join("");
-      this.fresh.push({ id: this.count++, source, time, rank: sortable(time), text, spans });
+      this.fresh.push({ id: this.count++, source, hue, time, rank: sortable(time), text, spans });
       this.freshCharacters += text.length;
       // Timers of a hidden tab run seldom.
       if (this.fresh.length > MOST_LINES || this.freshCharacters > MOST_CHARACTERS) this.merge();

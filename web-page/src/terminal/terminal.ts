@@ -14,6 +14,8 @@ export interface Screen {
 export function openScreen(place: HTMLElement, send: (message: Uint8Array<ArrayBuffer>) => void, leave: () => void): Screen {
   const terminal = new Terminal({
     screenReaderMode: true,
+    fontFamily: getComputedStyle(place).getPropertyValue("--mono"),
+    fontSize: 13,
     minimumContrastRatio: 4.5,
     theme: { background: "#16181b", foreground: "#e6e6e6" },
   });
@@ -56,13 +58,14 @@ export function openScreen(place: HTMLElement, send: (message: Uint8Array<ArrayB
 }
 
 /**
- * The page's security policy ignores the style elements that the terminal adds. Scripts may set the same styles.
+ * The page's security policy blocks style elements, so vite.config.ts makes templates of the terminal's. Scripts may set the
+ * same styles.
  *
  * @returns removes them
  */
 function applyStyles(place: HTMLElement): () => void {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(Array.from(place.querySelectorAll("style"), ({ textContent }) => textContent).join("\n"));
+  sheet.replaceSync(Array.from(place.querySelectorAll("template"), ({ textContent }) => textContent).join("\n"));
   document.adoptedStyleSheets.push(sheet);
   return () => {
     document.adoptedStyleSheets = document.adoptedStyleSheets.filter((one) => one !== sheet);

@@ -1,0 +1,32 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { Api } from "../api/api";
+import { replace } from "./replace";
+import { toYaml } from "./yaml";
+
+afterEach(() => vi.unstubAllGlobals());
+
+const object = (version: string, image: string, replicas: number, ready: number) => ({
+  metadata: { resourceVersion: version },
+  spec: { image, replicas },
+  status: { ready },
+});
+const draft = { base: toYaml(object("v1", "old", 1, 0)), text: toYaml(object("v1", "new", 1, 0)) };
+
+/** A server that has this object in version v2, and answers with the text that it accepts. */
+function serve(present: object) {
+  vi.stubGlobal("fetch", async (_path: string, { body }: RequestInit) => {
+    if (typeof body !== "string") return Response.json(present);
+    return body.includes("v2") ? new Response(body) : Response.json({ message: "conflict" }, { status: 409 });
+  });
+}
+
+test("a new status is no conflict", async () => {
+  serve(object("v2", "old", 1, 1));
+  const result = await replace(new Api(""), "/web", draft, false);
+  expect(result instanceof Response && (await result.text())).toBe(toYaml(object("v2", "new", 1, 1)));
+});
+
+test("the user decides about every other change", async () => {
+  serve(object("v2", "old", 5, 0));
+  expect(await replace(new Api(""), "/web", draft, false)).toEqual({ theirs: toYaml(object("v2", "old", 5, 0)) });
+});
