@@ -131,6 +131,9 @@ export const reason = (failure: unknown) => (failure instanceof Refusal ? failur
 /** Whether the cluster has not answered. A proxy in front of it says so with 502. */
 export const isLost = (failure: unknown) => !(failure instanceof Refusal) || failure.code === 502;
 
+/** Whether the same request may succeed soon. */
+export const isPassing = (failure: unknown) => isLost(failure) || [429, 503, 504].includes((failure as Refusal).code);
+
 /** How long to wait after a failure, if a pause of this length is due. */
 export const pauseAfter = (failure: unknown, wait: number) =>
   failure instanceof Refusal && failure.code === 403 ? FORBIDDEN_PAUSE : wait;

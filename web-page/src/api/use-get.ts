@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { type Api, isLost, pause } from "./api";
+import { type Api, isPassing, pause } from "./api";
 
 export interface Got<T> {
   value?: T;
@@ -30,7 +30,7 @@ export function useGet<T>(api: Api, path: string, { accept, everyMillis, version
           const value: T = await (await api.get(path, end.signal, accept)).json();
           if (!end.signal.aborted) setGot({ path, value });
         } catch (failure) {
-          if (isLost(failure)) wait = RETRY_MILLIS;
+          if (isPassing(failure)) wait = RETRY_MILLIS;
           else if (!end.signal.aborted) setGot({ path, failure });
         }
         if (wait === undefined) return;

@@ -32,7 +32,8 @@ export function Banners({ isPast, isFinding }: { isPast: boolean; isFinding: boo
           <span>
             <strong>The past{moment && `: ${stamp(moment)}`}</strong>{" "}
             <span class="wide-only">
-              {moment && `${duration(Date.now() - moment.getTime())} ago, `}read-only{isReading && ". Reading…"}
+              {moment && `${duration(Date.now() - moment.getTime())} ago, read-only. `}
+              {isReading && "Reading…"}
             </span>
           </span>
           <button type="button" onClick={() => go({ at: null, compare: null })}>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { type Api, isLost, pause, reason } from "../api/api";
+import { type Api, isPassing, pause, reason } from "../api/api";
 import { discover, type Kind } from "../api/discovery";
 
 const RETRY_MILLIS = 2000;
@@ -33,7 +33,7 @@ export function useMoment(now: Api, at: string): Moment | null {
           );
           return setFound({ at, api: now.at(path), moment: asked ?? new Date(path.split("@")[1] ?? time), problem: "" });
         } catch (failure) {
-          if (!isLost(failure)) return setFound({ at, api: now, moment: asked, problem: reason(failure) });
+          if (!isPassing(failure)) return setFound({ at, api: now, moment: asked, problem: reason(failure) });
           await pause(RETRY_MILLIS, end.signal);
         }
       }

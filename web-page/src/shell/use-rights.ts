@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { type Api, isLost } from "../api/api";
+import { type Api, isPassing } from "../api/api";
 import { allows, allowsPath, type Rules, readRules } from "../api/rights";
 import type { Cluster } from "./context";
 
@@ -16,13 +16,13 @@ export function useRights(api: Api): Rights {
   const [known, setKnown] = useState(new Map<string, Rules>());
   const [asked] = useState(new Set<string>());
   const read = useMemo(() => {
-    const read = async (namespace: string) => {
+    const read = async (namespace: string, isFirst = true) => {
       asked.add(namespace);
       const rules = await readRules(api, namespace).catch((failure): Rules | null =>
-        isLost(failure) ? null : { incomplete: true },
+        isPassing(failure) ? null : { incomplete: true },
       );
-      if (rules === null) setTimeout(() => asked.has(namespace) && read(namespace), RETRY_MILLIS);
-      else
+      if (rules === null && isFirst) setTimeout(() => asked.has(namespace) && read(namespace), RETRY_MILLIS);
+      if (rules !== null)
         setKnown((all) =>
           JSON.stringify(all.get(namespace)) === JSON.stringify(rules) ? all : new Map(all).set(namespace, rules),
         );
@@ -31,7 +31,7 @@ export function useRights(api: Api): Rights {
   }, [api, asked]);
   useEffect(() => {
     const timer = setInterval(() => {
-      for (const namespace of asked) void read(namespace);
+      for (const namespace of asked) void read(namespace, false);
     }, REFRESH_MILLIS);
     return () => {
       clearInterval(timer);
@@ -44,7 +44,7 @@ export function useRights(api: Api): Rights {
       return known.get(namespace);
     };
     return {
-      knows: (namespace) => rulesOf(namespace) !== undefined,
+      knows: (namespace) => allows(rulesOf("") ?? {}, "*", { group: "*", resource: "*" }) || rulesOf(namespace) !== undefined,
       canRead: (path) => allowsPath(rulesOf("") ?? {}, path),
       can: (verb, kind, namespace = "", subresource = "") =>
         allows(rulesOf("") ?? {}, verb, kind, subresource) ||

@@ -1,5 +1,7 @@
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
+import { lostSince } from "../api/connection";
+import { useStore } from "../api/store";
 import { Empty } from "./empty";
 
 function Broken({ text }: { text: string }) {
@@ -18,7 +20,10 @@ export function lazy<P extends object>(load: () => Promise<{ default: ComponentT
   let Loaded: ComponentType<P> | undefined;
   return (props: P) => {
     const [state, setState] = useState<"loading" | "loaded" | "failed">("loading");
+    // A browser remembers a failed import until the page is loaded again, so none is tried without a connection.
+    const isConnected = useStore(lostSince) === null;
     useEffect(() => {
+      if (!isConnected) return;
       load().then(
         (module) => {
           Loaded = module.default;
@@ -26,9 +31,8 @@ export function lazy<P extends object>(load: () => Promise<{ default: ComponentT
         },
         () => setState("failed"),
       );
-    }, []);
+    }, [isConnected]);
     if (Loaded) return <Loaded {...props} />;
-    // A browser remembers a failed import until the page is loaded again.
     return state === "failed" ? <Broken text="This part of the page could not be loaded." /> : <Empty>Loading…</Empty>;
   };
 }
