@@ -1,4 +1,4 @@
-import { useMemo, useRef } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { kindByKey } from "../api/discovery";
 import { nodeStatus, toneOf } from "../api/health";
 import type { KubeObject } from "../api/objects";
@@ -14,6 +14,8 @@ import "./map.css";
 
 /** With more pods than this, each is a square. */
 const MOST_NAMES = 150;
+/** Drawing thousands at once would block the page for a moment. */
+const PODS_PER_FRAME = 500;
 const LEGEND = { good: "Ready", busy: "Not ready", bad: "Failing", done: "Completed" };
 const byName = new Intl.Collator("en", { numeric: true }).compare;
 
@@ -38,6 +40,10 @@ export default function NodeMap() {
   const names = [...new Set([...known.keys(), ...placed.keys()])].sort(
     (a, b) => Number(a === "") - Number(b === "") || byName(a, b),
   );
+  const drawn = useDrawnNodes(
+    names.map((name) => placed.get(name)?.length ?? 0),
+    pods.loaded,
+  );
   const tones = Object.groupBy(shown, ({ tone }) => tone);
   return (
     <div class="map" ref={element}>
@@ -61,7 +67,7 @@ export default function NodeMap() {
       {pods.forbidden && <Empty>You may not list pods {namespace ? `in ${namespace}` : "in all namespaces. Choose one"}.</Empty>}
       {names.length === 0 && !pods.forbidden && <Empty>{pods.loaded ? "There are no nodes and no pods." : "Loading…"}</Empty>}
       <div class={shown.length <= MOST_NAMES ? "map-nodes" : "map-nodes dense"}>
-        {names.map((name) => (
+        {names.slice(0, drawn).map((name) => (
           <NodeCard
             key={name}
             name={name}
@@ -86,6 +92,21 @@ export default function NodeMap() {
       )}
     </div>
   );
+}
+
+/** How many nodes to draw: more with each frame, until all are there. @param sizes the numbers of their pods */
+function useDrawnNodes(sizes: number[], isLoaded: boolean): number {
+  const [allowed, setAllowed] = useState(PODS_PER_FRAME);
+  let pods = 0;
+  const beyond = sizes.findIndex((size) => {
+    pods += size;
+    return pods > allowed;
+  });
+  useEffect(
+    () => setAllowed(!isLoaded ? PODS_PER_FRAME : beyond < 0 ? Number.POSITIVE_INFINITY : allowed + PODS_PER_FRAME),
+    [isLoaded, allowed],
+  );
+  return beyond < 0 ? sizes.length : beyond + 1;
 }
 
 interface NodeProps {

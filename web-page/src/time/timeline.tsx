@@ -7,6 +7,7 @@ import { MARK_TYPES, neighbour, stepSeconds } from "./marks";
 import { MomentField } from "./moment-field";
 import { clamp, endAround, HOUR, lengthText, MINUTE, periodOf, SECOND, SPANS } from "./scale";
 import { Track } from "./track";
+import { OpenUndo } from "./undo";
 import { useAnswer } from "./use-answer";
 import { useMarks } from "./use-marks";
 import { SPEEDS, usePlay } from "./use-play";
@@ -42,7 +43,12 @@ export default function Timeline() {
   // Compaction moves the beginning.
   const version = Math.floor(clock / (10 * MINUTE));
   const { value } = useAnswer("extent", version, async (signal) => (await ask<Extent>(now, "extent", {}, signal)).head);
-  return value && <Controls extent={value} />;
+  return (
+    <>
+      {value && <Controls extent={value} />}
+      <OpenUndo />
+    </>
+  );
 }
 
 /** The moment of the link, or the one that the user is moving to. */

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Refusal, reason } from "../api/api";
 import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
+import { Store, useStore } from "../api/store";
 import { useCluster } from "../shell/context";
 import { go } from "../shell/route";
 import { Action, Badge, Dialog, Empty, Problem } from "../ui";
@@ -21,27 +22,31 @@ const NOTES: Record<UndoAnswer["notes"][number]["type"], [Tone, string]> = {
   left: ["done", "Left as it is"],
 };
 
+const opened = new Store<UndoOptions | null>(null);
+
 /** A button that opens the plan of an undo. @param about completes its name for screen readers */
 export function UndoButton({ options, label = "Undo", about = "" }: { options: UndoOptions; label?: string; about?: string }) {
-  const { kinds, can } = useCluster();
-  // The list around the button goes on changing, also through the undo itself.
-  const [opened, setOpened] = useState<UndoOptions | null>(null);
+  const { kinds, can, canRead } = useCluster();
+  if (!canRead("/troupe/at") || !canRead("/troupe/versions")) return null;
   const kind = kindByKey(kinds, options.object?.split("/")[0] ?? "");
   const mayWrite = (each: Kind) => ["patch", "update", "create", "delete"].some((verb) => can(verb, each, options.namespace));
   // Without a kind, the right to create says nothing: everybody may create reviews.
   if (kind ? !mayWrite(kind) : !kinds.some((each) => can("patch", each, options.namespace))) return null;
   return (
-    <>
-      <button type="button" onClick={() => setOpened(options)}>
-        {label}…<span class="visually-hidden"> {about}</span>
-      </button>
-      {opened && <UndoDialog options={opened} onClose={() => setOpened(null)} />}
-    </>
+    <button type="button" onClick={() => opened.set(options)}>
+      {label}…<span class="visually-hidden"> {about}</span>
+    </button>
   );
 }
 
+/** The dialog of all those buttons. It lives outside of the views, since an undo may remove the object whose page has opened it. */
+export function OpenUndo() {
+  const options = useStore(opened);
+  return options && <UndoDialog options={options} onClose={() => opened.set(null)} />;
+}
+
 /** Shows the plan that `troupe ui` makes, and has it written when the user confirms. */
-export function UndoDialog({ options, onClose }: { options: UndoOptions; onClose: () => void }) {
+function UndoDialog({ options, onClose }: { options: UndoOptions; onClose: () => void }) {
   const { now, moment } = useCluster();
   const [answer, setAnswer] = useState<UndoAnswer | null>(null);
   const [problem, setProblem] = useState("");
@@ -86,7 +91,7 @@ export function UndoDialog({ options, onClose }: { options: UndoOptions; onClose
         )}
         <div class="undo-buttons">
           <button type="button" onClick={onClose}>
-            {answer && !answer.written && steps.length > 0 && !isBusy ? "Cancel" : "Done"}
+            {answer?.written ? "Done" : answer && isBusy ? "Leave it running" : "Cancel"}
           </button>
           {answer?.written && moment !== null && (
             <Action

@@ -49,7 +49,12 @@ export function useAnswer<T>(subject: string, version: unknown, read: (signal: A
       const value = await read(end.signal);
       if (!end.signal.aborted) setKnown({ subject, answer: { ...UNREAD, value } });
     };
-    void insist(step, end.signal, (failure) => setKnown({ subject, answer: { value: null, ...refused(failure) } }));
+    const failed = (failure: unknown) =>
+      setKnown((last) => {
+        const value = last?.subject === subject && !isFinal(failure) ? last.answer.value : null;
+        return { subject, answer: { value, ...refused(failure) } };
+      });
+    void insist(step, end.signal, failed);
     return () => end.abort();
   }, [subject, version]);
   return known?.subject === subject ? known.answer : UNREAD;

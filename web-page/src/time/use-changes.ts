@@ -65,7 +65,7 @@ export function useChanges(filter: Parameters, page: number, upTo: Date | null):
       const added = found.filter(({ revision }) => revision > newest);
       changes = added.concat(changes);
       newest = Math.max(newest, last);
-      // A row must not leave the list while its undo is open.
+      // New rows do not push out those that the user is reading.
       wanted = Math.min(wanted + added.length, Math.max(wanted, 10 * page));
       const dropped = changes.splice(Math.max(MOST_KEPT, wanted));
       oldest = dropped[0]?.revision ?? oldest;
