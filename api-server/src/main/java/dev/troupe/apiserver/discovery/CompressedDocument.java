@@ -12,7 +12,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** A large document that is stored compressed, and sent compressed to clients that support it. */
-final class CompressedDocument {
+public final class CompressedDocument {
     private final byte[] gzip;
     private final String contentType;
     private final Map<String, String> headers;
@@ -31,7 +31,7 @@ final class CompressedDocument {
     }
 
     /** Compresses a document. */
-    static CompressedDocument of(String contentType, byte[] plain, Map<String, String> headers) {
+    public static CompressedDocument of(String contentType, byte[] plain, Map<String, String> headers) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (GZIPOutputStream zip = new GZIPOutputStream(out)) {
             zip.write(plain);
@@ -46,7 +46,8 @@ final class CompressedDocument {
         return compressed.hash();
     }
 
-    Answer answer(RequestContext requestContext) {
+    /** The document in an encoding that the client accepts, or 304 if the client has it. */
+    public Answer answer(RequestContext requestContext) {
         String encodings = requestContext.request().getHeader("Accept-Encoding");
         if (encodings != null && encodings.contains("gzip")) {
             return compressed.answer(requestContext);

@@ -22,7 +22,7 @@ final class ETaggedDocument {
         this.tag = '"' + hash(body) + '"';
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put("ETag", tag);
-        all.put("Vary", "Accept");
+        all.putIfAbsent("Vary", "Accept");
         this.answer = new Answer(200, contentType, body, List.of(), all);
         this.unchanged = new Answer(NOT_MODIFIED, contentType, new byte[0], List.of(), all);
     }

@@ -1,15 +1,17 @@
 package dev.troupe.apiserver.page;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.apiserver.discovery.CompressedDocument;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.RequestContext;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +32,28 @@ public final class WebPage {
             "Referrer-Policy",
             "no-referrer",
             "Cross-Origin-Opener-Policy",
-            "same-origin");
+            "same-origin",
+            // The names of the files stay the same when Troupe is upgraded, so a browser must ask each time.
+            "Cache-Control",
+            "no-cache",
+            "Vary",
+            "Accept-Encoding");
 
-    /** In memory from the first request on. */
-    private static final class Files {
-        static final Map<String, Answer> ALL = Map.of(
-                ROOT + '/', file("index.html", "text/html; charset=utf-8"),
-                ROOT + "/page.js", file("page.js", "text/javascript; charset=utf-8"),
-                ROOT + "/terminal.js", file("terminal.js", "text/javascript; charset=utf-8"),
-                ROOT + "/page.css", file("page.css", "text/css; charset=utf-8"));
-    }
+    private static final Pattern NAME = Pattern.compile("[\\w-][\\w.-]*\\.(html|js|css|svg|txt)");
+    private static final Map<String, String> TYPES = Map.of(
+            "html",
+            "text/html",
+            "js",
+            "text/javascript",
+            "css",
+            "text/css",
+            "svg",
+            "image/svg+xml",
+            "txt",
+            "text/plain");
+
+    /** Each file is in memory from its first request on. */
+    private static final Map<String, CompressedDocument> FILES = new ConcurrentHashMap<>();
 
     private WebPage() {}
 
@@ -59,16 +73,20 @@ public final class WebPage {
             requestContext.send(Answer.text(308, "").withHeaders(Map.of("Location", ROOT + '/')));
             return;
         }
-        Answer file = Files.ALL.get(path);
-        if (file == null) {
+        Matcher name = NAME.matcher(path.equals(ROOT + '/') ? "index.html" : path.substring(ROOT.length() + 1));
+        if (!name.matches()) {
             throw ApiException.noSuchPath();
         }
-        requestContext.send(file);
+        CompressedDocument file = FILES.computeIfAbsent(name.group(), key -> file(key, name.group(1)));
+        requestContext.send(file.answer(requestContext));
     }
 
-    private static Answer file(String name, String contentType) {
+    private static CompressedDocument file(String name, String extension) {
         try (InputStream in = WebPage.class.getResourceAsStream(name)) {
-            return new Answer(200, contentType, Objects.requireNonNull(in, name).readAllBytes(), List.of(), HEADERS);
+            if (in == null) {
+                throw ApiException.noSuchPath();
+            }
+            return CompressedDocument.of(TYPES.get(extension) + "; charset=utf-8", in.readAllBytes(), HEADERS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package dev.troupe.apiserver.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testkit.Browser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +20,9 @@ final class Accessibility {
 
     /** Checks what the browser shows now, in light and in dark. */
     static void check(Browser browser) {
-        browser.evaluate(RULES);
+        if (!browser.evaluate("'axe' in window").asBoolean()) {
+            browser.evaluate(RULES);
+        }
         browser.prefer("dark");
         check(browser, COLOURS);
         browser.prefer("light");
@@ -27,6 +30,8 @@ final class Accessibility {
     }
 
     private static void check(Browser browser, String options) {
+        // A colour that is still changing has no contrast to rely on.
+        browser.awaitTrue("!document.getAnimations().some(one => one instanceof CSSTransition)");
         String found = browser.evaluate("axe.run(document, " + options + ").then(result => result.violations.flatMap("
                         + "rule => rule.nodes.map(node => rule.help + ': ' + node.html + ' ' + node.failureSummary))"
                         + ".join('\\n'))")

@@ -1,11 +1,8 @@
 package dev.troupe.apiserver.page;
 
-import static org.awaitility.Awaitility.await;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import org.junit.jupiter.api.Test;
@@ -14,12 +11,10 @@ import org.junit.jupiter.api.Test;
  * Measures the web page with 5,000 pods. Not one of the usual tests, since its figures depend on what else the machine does.
  * The history is in memory: {@code ./troupe bench replay} measures a real one.
  */
-class WebPageSpeed {
+class WebPageSpeed extends PageInBrowser {
     private static final int PODS = 5000;
     private static final int NODES = 50;
     private static final int JUMPS = 5;
-
-    private static final String COUNT = "document.querySelectorAll('.pods li').length";
 
     /** Scrolls from the top to the bottom, and returns the times between frames in ms, the longest first. */
     private static final String SCROLL = """
@@ -29,23 +24,22 @@ class WebPageSpeed {
               const step = now => {
                 if (last !== undefined) times.push(now - last);
                 last = now;
-                const before = scrollY;
-                scrollBy(0, 200);
-                if (scrollY > before) requestAnimationFrame(step);
+                const rows = document.querySelector('.rows');
+                const before = rows.scrollTop;
+                rows.scrollBy(0, 200);
+                if (rows.scrollTop > before) requestAnimationFrame(step);
                 else done(times.sort((a, b) => b - a));
               };
               requestAnimationFrame(step);
             })""";
 
-    /** Moves the slider, and returns the time in ms until the page has drawn the pod that is gone now. */
+    /** Goes to a moment, and returns the time in ms until the page has drawn the pod that is gone now. */
     private static final String JUMP = """
             new Promise(done => {
               const start = performance.now();
-              const slider = document.querySelector('input[type=range]');
-              slider.value = Date.now() - 60000;
-              slider.dispatchEvent(new Event('input', {bubbles: true}));
+              location.hash = '#/k/pods?at=' + new Date(Date.now() - 60000).toISOString();
               const look = () => {
-                if (document.querySelector('.gone-now') === null) requestAnimationFrame(look);
+                if (document.querySelector('[aria-rowcount="5002"]') === null) requestAnimationFrame(look);
                 else setTimeout(() => done(performance.now() - start));
               };
               requestAnimationFrame(look);
@@ -53,42 +47,39 @@ class WebPageSpeed {
 
     @Test
     void measure() throws Exception {
-        try (ServerFixture server = new ServerFixture();
-                Browser browser = new Browser(server.uri("/ui"))) {
-            fill(server);
-            browser.awaitText("Log in");
-            browser.evaluate("document.querySelector('#token').value = '" + ServerFixture.MASTER_TOKEN + "';"
-                    + "document.querySelector('form').requestSubmit()");
-            browser.awaitText("10 s back");
-            browser.awaitText("default/pod-0");
-            browser.call("Performance.enable", Json.object().put("timeDomain", "threadTicks"));
+        fill();
+        open("#/k/pods");
+        awaitThePresent();
+        browser.call("Performance.enable", Json.object().put("timeDomain", "threadTicks"));
 
-            double busy = busyMillis(browser);
-            JsonNode frames = browser.evaluate(SCROLL);
-            double each = (busyMillis(browser) - busy) / frames.size();
+        double busy = busyMillis();
+        JsonNode frames = browser.evaluate(SCROLL);
+        double each = (busyMillis() - busy) / frames.size();
+        System.out.printf(
+                "scroll: %d frames, longest %.0f ms, 99%% under %.0f ms, processor time %.1f ms a frame%n",
+                frames.size(),
+                frames.get(0).asDouble(),
+                frames.get(frames.size() / 100).asDouble(),
+                each);
+        browser.evaluate("document.querySelector('.rows').scrollTo(0, 0)");
+        long begin = System.nanoTime();
+        server.get("/troupe/at/7/api/v1/pods");
+        System.out.printf("the server's answer for a jump: %d ms%n", (System.nanoTime() - begin) / 1_000_000);
+        for (int i = 0; i < JUMPS; i++) {
+            busy = busyMillis();
+            double millis = browser.evaluate(JUMP).asDouble();
             System.out.printf(
-                    "scroll: %d frames, longest %.0f ms, 99%% under %.0f ms, processor time %.1f ms a frame%n",
-                    frames.size(),
-                    frames.get(0).asDouble(),
-                    frames.get(frames.size() / 100).asDouble(),
-                    each);
-            browser.evaluate("scrollTo(0, 0)");
-            long begin = System.nanoTime();
-            server.get("/troupe/replay?kind=Pod");
-            System.out.printf("the server's answer for a jump: %d ms%n", (System.nanoTime() - begin) / 1_000_000);
-            for (int i = 0; i < JUMPS; i++) {
-                busy = busyMillis(browser);
-                double millis = browser.evaluate(JUMP).asDouble();
-                System.out.printf(
-                        "jump: %.0f ms, of which the page's processor time %.0f ms%n",
-                        millis, busyMillis(browser) - busy);
-                browser.evaluate("[...document.querySelectorAll('button')].find(b => b.innerText == 'Now').click()");
-                await().until(() -> browser.evaluate(COUNT).asInt() == PODS);
-            }
+                    "jump: %.0f ms, of which the page's processor time %.0f ms%n", millis, busyMillis() - busy);
+            browser.click("Back to now");
+            awaitThePresent();
         }
     }
 
-    private static void fill(ServerFixture server) {
+    private void awaitThePresent() {
+        browser.awaitTrue("document.querySelector('[aria-rowcount=\"5001\"]')");
+    }
+
+    private void fill() {
         for (int i = 0; i < NODES; i++) {
             server.history.objects.add(server.cluster.create(Builders.node("node-" + i)));
         }
@@ -103,7 +94,7 @@ class WebPageSpeed {
     }
 
     /** The processor time that the page has used. */
-    private static double busyMillis(Browser browser) {
+    private double busyMillis() {
         for (JsonNode metric :
                 browser.call("Performance.getMetrics", Json.object()).path("metrics")) {
             if (metric.path("name").asText().equals("TaskDuration")) {

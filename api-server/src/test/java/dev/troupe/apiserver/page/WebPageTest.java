@@ -3,10 +3,16 @@ package dev.troupe.apiserver.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.apiserver.ServerFixture;
+import java.io.ByteArrayInputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files of the web page. */
 class WebPageTest {
+    private static final Path BUILD = Path.of("src/main/resources/dev/troupe/apiserver/page");
+
     private static ServerFixture server;
     private static HttpClient stranger;
 
@@ -39,12 +47,7 @@ class WebPageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "/ui/, text/html",
-        "/ui/page.js, text/javascript",
-        "/ui/terminal.js, text/javascript",
-        "/ui/page.css, text/css"
-    })
+    @CsvSource({"/ui/, text/html", "/ui/page.js, text/javascript", "/ui/page.css, text/css"})
     void everybodyMayLoadThem(String path, String type) throws Exception {
         HttpResponse<String> file = load("GET", path);
         assertThat(file.statusCode()).isEqualTo(200);
@@ -56,11 +59,39 @@ class WebPageTest {
         assertThat(load("HEAD", path).statusCode()).isEqualTo(200);
     }
 
+    private static HttpResponse<byte[]> compressed(String name, String knownTag) throws Exception {
+        return stranger.send(
+                server.request("/ui/" + name)
+                        .headers("Accept-Encoding", "gzip", "If-None-Match", knownTag)
+                        .build(),
+                BodyHandlers.ofByteArray());
+    }
+
+    @Test
+    void everyFileOfTheBuildIsSentCompressedAndOnlyOnce() throws Exception {
+        List<String> names;
+        try (Stream<Path> files = Files.list(BUILD)) {
+            names = files.map(file -> file.getFileName().toString()).toList();
+        }
+        assertThat(names).contains("index.html", "page.js");
+        for (String name : names) {
+            HttpResponse<byte[]> file = compressed(name, "\"other\"");
+            assertThat(file.headers().firstValue("Content-Encoding")).as(name).hasValue("gzip");
+            assertThat(file.headers().firstValue("Cache-Control")).hasValue("no-cache");
+            assertThat(new GZIPInputStream(new ByteArrayInputStream(file.body())))
+                    .hasBinaryContent(Files.readAllBytes(BUILD.resolve(name)));
+            assertThat(compressed(name, file.headers().firstValue("ETag").orElseThrow())
+                            .statusCode())
+                    .isEqualTo(304);
+        }
+    }
+
     @Test
     void otherPathsAndMethodsAreRefused() throws Exception {
         assertThat(load("GET", "/ui").headers().firstValue("Location")).hasValue("/ui/");
         assertThat(load("GET", "/ui/../version").statusCode()).isNotEqualTo(200);
         assertThat(load("GET", "/ui/package-info.class").statusCode()).isEqualTo(404);
+        assertThat(load("GET", "/ui/missing.js").statusCode()).isEqualTo(404);
         assertThat(load("POST", "/ui/").statusCode()).isEqualTo(405);
         assertThat(load("GET", "/uix").statusCode()).isEqualTo(403);
     }

@@ -1,9 +1,11 @@
-package dev.troupe.apiserver.page;
+package dev.troupe.testkit;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.FileTrees;
 import java.io.IOException;
@@ -21,11 +23,20 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A page in a real browser, Chromium without a window, which is driven by the DevTools protocol. */
-final class Browser implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+public final class Browser implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** Notes what a page must never do. A request to another host breaks its security policy. */
+    private static final String NOTE_FAULTS = """
+            window.faults = [];
+            addEventListener('error', event => event.error && faults.push(event.error.stack));
+            addEventListener('unhandledrejection', event => faults.push(String(event.reason?.stack)));
+            addEventListener('securitypolicyviolation', event => faults.push(event.violatedDirective + ' ' + event.blockedURI));
+            """;
 
     private final Path profile;
     private final Process process;
@@ -34,7 +45,7 @@ final class Browser implements AutoCloseable {
     private final WebSocket devTools;
     private int requests;
 
-    Browser(URI page) throws IOException {
+    public Browser() throws IOException {
         profile = Files.createTempDirectory("troupe-browser");
         process = new ProcessBuilder(
                         "chromium",
@@ -43,10 +54,13 @@ final class Browser implements AutoCloseable {
                         "--disable-gpu",
                         "--disable-dev-shm-usage",
                         "--disable-background-networking",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                        "--no-proxy-server",
+                        "--window-size=1440,900",
                         "--ignore-certificate-errors",
                         "--remote-debugging-port=0",
                         "--user-data-dir=" + profile,
-                        page.toString())
+                        "about:blank")
                 .redirectErrorStream(true)
                 .redirectOutput(profile.resolve("log").toFile())
                 .start();
@@ -56,6 +70,21 @@ final class Browser implements AutoCloseable {
                                 await().atMost(TIMEOUT).ignoreExceptions().until(this::target, url -> !url.isEmpty())),
                         new Receiver())
                 .join();
+        call("Page.enable", Json.object());
+        call("Page.addScriptToEvaluateOnNewDocument", Json.object().put("source", NOTE_FAULTS));
+        call("Emulation.setFocusEmulationEnabled", Json.object().put("enabled", true));
+    }
+
+    /** Returns when the page before is gone. */
+    public void open(String address) {
+        call("Page.navigate", Json.object().put("url", address));
+    }
+
+    /** Returns when the page before is gone. */
+    public void reload() {
+        evaluate("window.isOld = true");
+        call("Page.reload", Json.object());
+        awaitTrue("!window.isOld");
     }
 
     /** The address of the page in the DevTools protocol; empty if the browser is still starting. */
@@ -79,7 +108,10 @@ final class Browser implements AutoCloseable {
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
             text.append(data);
             if (last) {
-                answers.add(Json.read(text.toString()));
+                JsonNode message = Json.read(text.toString());
+                if (message.has("id")) { // all others are events
+                    answers.add(message);
+                }
                 text.setLength(0);
             }
             socket.request(1);
@@ -88,7 +120,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** The value of a JavaScript expression in the page; that of a promise is awaited. */
-    JsonNode evaluate(String expression) {
+    public JsonNode evaluate(String expression) {
         return call(
                         "Runtime.evaluate",
                         Json.object()
@@ -99,7 +131,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Lets the page see that its user prefers {@code light} or {@code dark}. */
-    void prefer(String scheme) {
+    public void prefer(String scheme) {
         ObjectNode media = Json.object();
         media.putArray("features")
                 .addObject()
@@ -109,7 +141,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Presses and releases a key, as a user does. */
-    void press(KeyName key) {
+    public void press(KeyName key) {
         ObjectNode event = Json.object()
                 .put("key", key.name())
                 .put("code", key.name())
@@ -120,10 +152,12 @@ final class Browser implements AutoCloseable {
     }
 
     /** Keys by their names in the DOM. */
-    enum KeyName {
+    public enum KeyName {
         Tab(9),
         Enter(13),
         Escape(27),
+        End(35),
+        Home(36),
         ArrowLeft(37),
         ArrowRight(39),
         ArrowDown(40);
@@ -136,12 +170,15 @@ final class Browser implements AutoCloseable {
     }
 
     /** The result of a command of the DevTools protocol. */
-    JsonNode call(String method, ObjectNode params) {
+    public JsonNode call(String method, ObjectNode params) {
         ObjectNode request = Json.object().put("id", ++requests).put("method", method);
         request.set("params", params);
         devTools.sendText(request.toString(), true).join();
         try {
             JsonNode answer = answers.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            while (answer != null && answer.path("id").asInt() != requests) { // that of an interrupted call
+                answer = answers.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            }
             if (answer == null || answer.path("result").has("exceptionDetails")) {
                 throw new AssertionError(method + ' ' + params + ": " + answer);
             }
@@ -152,10 +189,53 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Waits until the page contains a text. */
-    void awaitText(String text) {
-        await().atMost(TIMEOUT)
-                .until(() -> evaluate("document.body?.innerText ?? ''").asText(), shown -> shown.contains(text));
+    /** What the page shows, with each run of white space as one space. */
+    public String text() {
+        return evaluate("document.body?.innerText.replace(/\\s+/g, ' ') ?? ''").asText();
+    }
+
+    /** Waits until the page contains a text. It may be on its way to another page. */
+    public void awaitText(String text) {
+        patiently().until(this::text, shown -> shown.contains(text));
+    }
+
+    /** Waits until a JavaScript expression is true. */
+    public void awaitTrue(String expression) {
+        patiently()
+                .untilAsserted(() -> assertTrue(
+                        evaluate("Boolean(" + expression + ")").asBoolean(),
+                        () -> expression + " is false. The page shows: " + text()));
+    }
+
+    /** Waits as long as a browser may need on a busy machine. */
+    public static ConditionFactory patiently() {
+        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInSameThread();
+    }
+
+    /** Clicks the button or link whose name begins with a text, as soon as it can be used. An open dialog hides the others. */
+    public void click(String name) {
+        awaitTrue("""
+                [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('button, a')]
+                  .filter(one => one.ariaDisabled !== 'true' && (one.ariaLabel ?? one.textContent).trim().startsWith(%s))
+                  .slice(0, 1).map(one => one.click()).length""".formatted(quoted(name)));
+    }
+
+    /** Types over the content of a field, as soon as it exists. */
+    public void fill(String selector, String text) {
+        String field = "document.querySelector(" + quoted(selector) + ")";
+        awaitTrue(field);
+        evaluate(field + ".focus(); " + field + ".select()");
+        type(text);
+    }
+
+    /** Types where the focus is. */
+    public void type(String text) {
+        call("Input.insertText", Json.object().put("text", text));
+    }
+
+    /** A text as JavaScript. */
+    public static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
     }
 
     @Override
