@@ -48,9 +48,9 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
   const hasStarted = knows("") && kinds !== null;
   const isReady = ["", namespace, route.namespace].map(knows).every(Boolean) && hasStarted;
   useLayoutEffect(() => {
-    // A service account that cannot see the whole cluster most likely has rights in its own namespace.
+    // Who cannot see the whole cluster begins in the namespace of the link's object, or in that of their service account.
     const pods = kindByKey(cluster.kinds, "pods");
-    const home = /^system:serviceaccount:([^:]+):/.exec(user)?.[1];
+    const home = route.namespace || /^system:serviceaccount:([^:]+):/.exec(user)?.[1];
     if (home && pods && hasStarted && namespace === "" && !can("list", pods)) go({ ns: home }, true);
   }, [hasStarted]);
 

@@ -62,7 +62,9 @@ export function SideBar({ close }: { close: () => void }) {
           </ul>
         </details>
       ))}
-      {groups.length === 0 && <p class="muted">{typed === "" ? "You may list nothing here." : "No such kind."}</p>}
+      {groups.length === 0 && (
+        <p class="muted">{typed === "" ? "Enter a namespace in which you have rights." : "No such kind."}</p>
+      )}
     </nav>
   );
 }

@@ -20,7 +20,7 @@ export function Some<T>({ items, first, class: style = "entries", children }: Pr
       {items.slice(0, count).map(children)}
       {rest > 0 && (
         <li>
-          <button type="button" class="quiet" onClick={() => setCount(count + STEP)}>
+          <button type="button" class="quiet more" onClick={() => setCount(count + STEP)}>
             {rest > STEP ? `Show ${STEP} more of ${rest}` : `Show ${rest} more`}
           </button>
         </li>
