@@ -47,3 +47,9 @@ test("large numbers stay as they are", () => {
 test("the owners of fields are hidden", () => {
   expect(withoutOwners({ metadata: { name: "a", managedFields: [{ manager: "kubectl" }] } })).toBe("metadata:\n  name: a\n");
 });
+
+test("the keys of an object of the API are sorted, and its lists are not", () => {
+  expect(withoutOwners(parseExactly('{"spec": [{"b": 9223372036854775807, "a": 1}, "a"], "metadata": {}}'))).toBe(
+    "metadata: {}\nspec:\n  - a: 1\n    b: 9223372036854775807\n  - a\n",
+  );
+});

@@ -1,3 +1,5 @@
+import { order } from "../api/objects";
+
 /** A number that JavaScript cannot hold, such as the largest of 64 bits. */
 class Digits {
   constructor(readonly text: string) {}
@@ -49,7 +51,17 @@ export function toYaml(object: object): string {
   return `${after(object, "").trimStart()}\n`;
 }
 
-/** An object of the API as YAML, without the owners of its fields. The server keeps them when an update has none. */
+function sorted(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sorted);
+  if (value === null || typeof value !== "object" || value instanceof Digits) return value;
+  const entries = Object.entries(value).sort(([a], [b]) => order(a, b));
+  return Object.fromEntries(entries.map(([key, item]) => [key, sorted(item)]));
+}
+
+/**
+ * An object of the API as YAML, without the owners of its fields. The server keeps them when an update has none. The keys are
+ * sorted as kubectl sorts them: the server's order differs between versions, which would look like changes.
+ */
 export function withoutOwners(object: { metadata?: unknown }): string {
-  return toYaml({ ...object, metadata: { ...(object.metadata as object), managedFields: undefined } });
+  return toYaml(sorted({ ...object, metadata: { ...(object.metadata as object), managedFields: undefined } }) as object);
 }
