@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { ChangeDiff } from "./change-diff";
 import type { Change } from "./journal";
+import { breakable } from "./parts";
 import { summary } from "./story";
 
 interface Props {
@@ -19,7 +20,7 @@ export function ChangeRow({ change, children, actions, startsOpen = false }: Pro
     <li>
       <div class="time-row">
         {children}
-        <span class="time-summary">{summary(change)}</span>
+        <span class="time-summary">{breakable(summary(change))}</span>
         <span class="time-actions">
           <button type="button" class="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             Diff<span class="visually-hidden"> of revision {change.revision}</span>

@@ -5,6 +5,7 @@ import { Empty, Problem } from "../ui";
 import { ChangeRow } from "./change-row";
 import { about, ask, authorText, type Change, keyOf, type Place, placeOfObject } from "./journal";
 import { Waiting, When } from "./parts";
+import { ONLY_BOOKKEEPING, summary } from "./story";
 import { UndoButton } from "./undo";
 import { undoOfChange } from "./undo-call";
 import { useAnswer } from "./use-answer";
@@ -18,7 +19,9 @@ export default function History(props: ObjectProps) {
   const { people, revision } = useRoute().query;
   const place = placeOfObject(props);
   const changes = useChanges({ ...about(place), people: people && "true" }, PAGE, moment);
-  const open = revision ? undefined : changes.value?.find(({ origin, patch }) => origin === "person" && patch);
+  const open = revision
+    ? undefined
+    : changes.value?.find((change) => change.origin === "person" && change.patch && summary(change) !== ONLY_BOOKKEEPING);
   return (
     <div class="time-view">
       {revision && <Linked place={place} revision={revision} />}

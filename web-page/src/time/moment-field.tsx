@@ -46,7 +46,7 @@ export function MomentField({ time, begins, choose }: Props) {
         aria-label="Go to a moment"
         aria-invalid={problem !== ""}
         aria-describedby={problem === "" ? undefined : id}
-        placeholder="Go to: 10m, 10:12, monday"
+        placeholder="Go to: 10m or 10:12"
         enterKeyHint="go"
         autocomplete="off"
         spellcheck={false}

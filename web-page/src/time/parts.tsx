@@ -31,6 +31,9 @@ export function PlaceLink({ place, tab }: { place: Place; tab: string }) {
   );
 }
 
+/** Lets the paths of fields wrap between their parts, and not in a word. */
+export const breakable = (text: string) => text.split(/(?=[.[][A-Za-z])/).flatMap((part, index) => [<wbr key={index} />, part]);
+
 export function valueText(value: unknown): string {
   if (typeof value === "string") return value === "" ? '""' : value;
   const line = JSON.stringify(value);
@@ -43,7 +46,7 @@ export function Fields({ fields }: { fields: FieldChange[] }) {
     <div class="diff">
       {fields.map(({ path, before, after }) => (
         <div key={path} class="diff-field">
-          <div>{path.split(/(?=[.[])/).flatMap((part, index) => [<wbr key={index} />, part])}</div>
+          <div>{breakable(path)}</div>
           {before !== undefined && <del>{`- ${valueText(before)}`}</del>}
           {after !== undefined && <ins>{`+ ${valueText(after)}`}</ins>}
         </div>

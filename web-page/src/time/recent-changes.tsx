@@ -1,6 +1,6 @@
 import { useCluster } from "../shell/context";
 import { Empty } from "../ui";
-import { PlaceLink, Waiting, When } from "./parts";
+import { breakable, PlaceLink, Waiting, When } from "./parts";
 import { bursts, summary } from "./story";
 import { useChanges } from "./use-changes";
 
@@ -20,7 +20,7 @@ export default function RecentChanges() {
           <li key={change.revision} class="time-row">
             <When at={change.at} /> <b>{change.user}</b> <PlaceLink place={change} tab="history" />
             <span class="time-summary">
-              {summary(change)}
+              {breakable(summary(change))}
               {others.length > 0 && `, and ${others.length} more ${others.length === 1 ? "change" : "changes"}`}
             </span>
           </li>

@@ -1,6 +1,7 @@
 import type { Change } from "./journal";
 
 const BOOKKEEPING = /^metadata\.(managedFields|generation|resourceVersion|annotations\.kubectl\.kubernetes\.io\/last-applied)/;
+export const ONLY_BOOKKEEPING = "no field changed";
 const MOST_FIELDS = 3;
 const LONGEST_VALUE = 40;
 /** One command writes its objects within this time of each other. */
@@ -22,9 +23,10 @@ function fieldsOf(value: unknown, path: string): string[] {
 export function summary({ facts, patch }: Pick<Change, "facts" | "patch">): string {
   const told = facts.filter((fact) => !fact.startsWith("updated"));
   if (told.length > 0) return told.join("; ");
-  const fields = fieldsOf(patch ?? {}, "");
+  if (!patch) return "updated";
+  const fields = fieldsOf(patch, "");
   const more = fields.length > MOST_FIELDS ? ` and ${fields.length - MOST_FIELDS} more` : "";
-  return fields.slice(0, MOST_FIELDS).join(", ") + more || "updated";
+  return fields.slice(0, MOST_FIELDS).join(", ") + more || ONLY_BOOKKEEPING;
 }
 
 /** Changes that one user made in one go, the newest first. */

@@ -113,7 +113,7 @@ export function Track({ period, time, marks, knownFrom, move, zoom, onKeyDown }:
         <p
           class={pointed ? "time-tip" : "time-tip on-focus"}
           aria-hidden="true"
-          style={{ left: x(tip.time), transform: `translateX(${-100 * clamp(placeOf(tip.time, period), 0, 1)}%)` }}
+          style={{ left: `${x(tip.time)}px`, transform: `translateX(${-100 * clamp(placeOf(tip.time, period), 0, 1)}%)` }}
         >
           <b>{timeText(tip.time)}</b> {tip.mark && markText(tip.mark)}
         </p>
