@@ -120,13 +120,14 @@ interface NodeProps {
 
 function NodeCard({ name, node, isGone, dots, hasNames }: NodeProps) {
   const status = node ? nodeStatus(node) : isGone && name ? "Deleted" : "";
+  const count = dots.filter(({ hasEnded }) => !hasEnded).length;
   const tone = status === "Deleted" ? "bad" : toneOf(status);
   return (
     <div class={`map-node ${name ? tone : "waiting"}`} data-node={name}>
       <div class="map-node-head">
         <h2>{node ? <a href={objectHref("nodes", "", name)}>{name}</a> : name || "Without a node"}</h2>
         {status !== "" && <Badge tone={tone}>{status}</Badge>}
-        <span class="muted">{dots.length === 1 ? "1 pod" : `${dots.length} pods`}</span>
+        <span class="muted">{count === 1 ? "1 pod" : `${count} pods`}</span>
       </div>
       <NodePods node={name} dots={dots} hasNames={hasNames} />
     </div>

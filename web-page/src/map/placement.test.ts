@@ -2,7 +2,18 @@ import { expect, test } from "vitest";
 import { type Dot, dotOf, movesBetween } from "./placement";
 
 function dot(name: string, node: string, more: Partial<Dot> = {}): Dot {
-  return { uid: name, name, namespace: "shop", node, owner: "web", status: "Running", tone: "good", isLeaving: false, ...more };
+  return {
+    uid: name,
+    name,
+    namespace: "shop",
+    node,
+    owner: "web",
+    status: "Running",
+    tone: "good",
+    hasEnded: false,
+    isLeaving: false,
+    ...more,
+  };
 }
 
 const moves = (...args: Parameters<typeof movesBetween>) =>

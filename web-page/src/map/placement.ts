@@ -12,6 +12,7 @@ export interface Dot {
   owner: string;
   status: string;
   tone: Tone;
+  hasEnded: boolean;
   isLeaving: boolean;
 }
 
@@ -26,8 +27,19 @@ export function dotOf(pod: KubeObject): Dot {
     // Such a pod still counts as Running, and gets a replacement long before it is deleted.
     const isLost = condition(pod, "Ready")?.reason === "NodeNotReady";
     const status = podStatus(pod) + (isLost ? ", its node is lost" : "");
-    const isLeaving = isLost || Boolean(deletionTimestamp) || pod.status?.phase === "Failed" || pod.status?.phase === "Succeeded";
-    dot = { uid, name, namespace, owner, isLeaving, node: pod.spec?.nodeName ?? "", status, tone: isLost ? "bad" : podTone(pod) };
+    const hasEnded = pod.status?.phase === "Failed" || pod.status?.phase === "Succeeded";
+    const isLeaving = isLost || hasEnded || Boolean(deletionTimestamp);
+    dot = {
+      uid,
+      name,
+      namespace,
+      owner,
+      hasEnded,
+      isLeaving,
+      node: pod.spec?.nodeName ?? "",
+      status,
+      tone: isLost ? "bad" : podTone(pod),
+    };
     known.set(pod, dot);
   }
   return dot;

@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import type { ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { go, useRoute } from "../shell/route";
@@ -5,7 +6,7 @@ import { Empty, Problem } from "../ui";
 import { ChangeRow } from "./change-row";
 import { about, ask, authorText, type Change, keyOf, type Place, placeOfObject } from "./journal";
 import { Waiting, When } from "./parts";
-import { ONLY_BOOKKEEPING, summary } from "./story";
+import { type Burst, ONLY_BOOKKEEPING, runs, summary } from "./story";
 import { UndoButton } from "./undo";
 import { undoOfChange } from "./undo-call";
 import { useAnswer } from "./use-answer";
@@ -33,8 +34,8 @@ export default function History(props: ObjectProps) {
       {changes.value?.length === 0 && <Empty>The history has no such change.</Empty>}
       {changes.value?.[0] && (
         <ol class="time-list time-panel">
-          {changes.value.map((change) => (
-            <Row key={change.revision} change={change} startsOpen={change === open} />
+          {runs(changes.value).map((run, _, all) => (
+            <Run key={run.at(-1)?.revision} run={run} mayFold={all.length > 2} open={open} />
           ))}
         </ol>
       )}
@@ -64,6 +65,27 @@ function Linked({ place, revision }: { place: Place; revision: string }) {
         </ul>
       )}
     </div>
+  );
+}
+
+/** The status that controllers write would push the changes of people out of view. */
+function Run({ run, mayFold, open }: { run: Burst; mayFold: boolean; open: Change | undefined }) {
+  const [isWhole, setWhole] = useState(false);
+  const folds = mayFold && run.length > 2;
+  const rows = (changes: Change[]) =>
+    changes.map((change) => <Row key={change.revision} change={change} startsOpen={change === open} />);
+  return (
+    <>
+      {rows(run.slice(0, 1))}
+      {folds && (
+        <li>
+          <button type="button" class="quiet time-fold" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
+            ⋯ {run.length - 1} more by controllers and nodes
+          </button>
+        </li>
+      )}
+      {(isWhole || !folds) && rows(run.slice(1))}
+    </>
   );
 }
 

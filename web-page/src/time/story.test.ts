@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Change } from "./journal";
-import { bursts, summary } from "./story";
+import { bursts, runs, summary } from "./story";
 import { undoCommand, undoOfBurst } from "./undo-call";
 
 function change(revision: number, user: string, second: number, namespace = "shop"): Change {
@@ -29,4 +29,10 @@ test("what a user did in one go is undone in one go", () => {
     "troupe undo --user 'o'\\''x y' --since 3 --until 4",
   ]);
   expect(bursts([change(2, "ann", 60), change(1, "ann", 10)])).toHaveLength(2);
+});
+
+test("the changes of controllers between those of people form a run", () => {
+  const derived = (revision: number): Change => ({ ...change(revision, "system:scheduler", 0), origin: "controller" });
+  const changes = [derived(5), derived(4), change(3, "ann", 0), change(2, "ann", 0), derived(1)];
+  expect(runs(changes).map((run) => run.map(({ revision }) => revision))).toEqual([[5, 4], [3], [2], [1]]);
 });

@@ -29,6 +29,17 @@ export function summary({ facts, patch }: Pick<Change, "facts" | "patch">): stri
   return fields.slice(0, MOST_FIELDS).join(", ") + more || ONLY_BOOKKEEPING;
 }
 
+/** Each change of a person alone, and those of controllers and nodes between them together. */
+export function runs(changes: Change[]): Burst[] {
+  const all: Burst[] = [];
+  for (const change of changes) {
+    const run = all.at(-1);
+    if (run && run[0].origin !== "person" && change.origin !== "person") run.push(change);
+    else all.push([change]);
+  }
+  return all;
+}
+
 /** Changes that one user made in one go, the newest first. */
 export type Burst = [Change, ...Change[]];
 
