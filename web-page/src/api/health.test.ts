@@ -76,3 +76,29 @@ test("selectors become text", () => {
   expect(selectorText(sample("Deployment", "a", { spec: { selector } }))).toBe("app=web,tier notin (a,b),!old");
   expect(selectorText(sample("Service", "a", { spec: { selector: { app: "web" } } }))).toBe("app=web");
 });
+
+test("a lost node is bad news, and an unknown condition is neither", () => {
+  expect(conditionTone({ type: "troupe.dev/NodeLost", status: "True" })).toBe("bad");
+  expect(conditionTone({ type: "example.com/Paused", status: "True" })).toBe("unknown");
+});
+
+test("an unfinished Job is healthy only while it gets on", () => {
+  const all = [
+    { active: 1 },
+    {},
+    { failed: 3 },
+    { active: 1, ready: 0 },
+    { active: 1, failed: 1 },
+    { active: 1, failed: 1, succeeded: 1 },
+  ];
+  expect(all.map((status) => statusOf(sample("Job", "a", { status }))?.tone).join(" ")).toBe("good busy bad busy busy good");
+});
+
+test("a phase does not hide that an object is not ready", () => {
+  const status = { phase: "Running", conditions: [{ type: "Ready", status: "False", message: "no disk" }] };
+  expect(statusOf(sample("Database", "a", { status }))).toMatchObject({
+    text: "Running, not ready",
+    tone: "bad",
+    why: "no disk",
+  });
+});

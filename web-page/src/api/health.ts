@@ -66,3 +66,7 @@ export function nodeStatus(node: KubeObject): string {
   const status = ready === undefined ? "Unknown" : ready.status === "True" ? "Ready" : "NotReady";
   return node.spec?.unschedulable ? `${status},SchedulingDisabled` : status;
 }
+
+/** Whether a pod's node does not answer. What the pod says about its containers is then out of date. */
+export const isStranded = (pod: KubeObject) =>
+  condition(pod, "troupe.dev/NodeLost")?.status === "True" && condition(pod, "Ready")?.status !== "True";

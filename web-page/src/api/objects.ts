@@ -115,6 +115,9 @@ export interface KubeObject {
     numberReady?: number;
     desiredNumberScheduled?: number;
     succeeded?: number;
+    active?: number;
+    ready?: number;
+    failed?: number;
     conditions?: Condition[];
     containerStatuses?: ContainerStatus[];
     initContainerStatuses?: ContainerStatus[];

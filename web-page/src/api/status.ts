@@ -34,11 +34,16 @@ function ofPod(pod: KubeObject): Status {
   return { text, tone, why: tone === "good" || tone === "done" ? "" : why, since };
 }
 
-/** Whether a condition is good news. For some types, such as `MemoryPressure`, that is the status `False`. */
+const ALARM = /Pressure|Unavailable|Fail|Degraded|Stalled|DisruptionTarget|Error|Denied|Limited|Terminating|Lost|NotReady/;
+const WANTED =
+  /Ready|Available|Initialized|Scheduled|Progressing|Complete|Succe|Established|Accepted|Approved|Healthy|AbleToScale|ScalingActive|DisruptionAllowed/;
+
+/** Whether a condition is good news. For some types, such as `MemoryPressure`, that is the status `False`. Others are not known. */
 export function conditionTone({ type, status, reason }: Condition): Tone {
   if (reason === "PodCompleted" || type === "Suspended") return "done";
   if (status !== "True" && status !== "False") return "busy";
-  const isAlarm = /Pressure|Unavailable|Fail|Degraded|Stalled|DisruptionTarget|Error|Denied|Limited|Terminating/.test(type);
+  const isAlarm = ALARM.test(type);
+  if (!isAlarm && !WANTED.test(type)) return "unknown";
   return (status === "True") === isAlarm ? "bad" : "good";
 }
 
@@ -62,10 +67,22 @@ function ofWorkload(object: KubeObject, ready = 0, wanted = 1): Status {
   return isUpdating ? { text: `${text}, updating`, tone: "busy", why: "", since } : { text, tone: toneOf(text), why: "", since };
 }
 
+function ofUnfinishedJob({ metadata, status }: KubeObject): Status {
+  const { active = 0, ready = active, failed = 0, succeeded = 0 } = status ?? {};
+  const since = metadata.creationTimestamp;
+  if (failed > 0 && succeeded === 0) {
+    const why = `${failed === 1 ? "One pod has" : `${failed} pods have`} failed, and none has succeeded.`;
+    return { text: `Running, ${failed} failed`, tone: ready > 0 ? "busy" : "bad", why, since };
+  }
+  if (ready > 0) return { text: "Running", tone: "good", why: "" };
+  return { text: `Running, no ${active === 0 ? "active" : "ready"} pod`, tone: "busy", why: "", since };
+}
+
 function ofJob(job: KubeObject): Status {
   const end = ["Failed", "Complete", "Suspended"].map((type) => condition(job, type)).find((one) => one?.status === "True");
-  const text = end?.type ?? "Running";
-  return { text, tone: toneOf(text), why: text === "Failed" ? explained(end) : "", since: end?.lastTransitionTime };
+  if (end === undefined) return ofUnfinishedJob(job);
+  const text = end.type;
+  return { text, tone: toneOf(text), why: text === "Failed" ? explained(end) : "", since: end.lastTransitionTime };
 }
 
 /** The status of an object of any kind; undefined if it has none. */
@@ -89,10 +106,15 @@ export function statusOf(object: KubeObject): Status | undefined {
     case "CronJob":
       return spec?.suspend ? { text: "Suspended", tone: "done", why: "" } : undefined;
   }
-  if (typeof status?.phase === "string") {
-    return { text: status.phase, tone: toneOf(status.phase), why: "", since: metadata.creationTimestamp };
-  }
   const ready = condition(object, "Ready");
+  if (typeof status?.phase === "string") {
+    const tone = toneOf(status.phase);
+    if (ready && ready.status !== "True" && (tone === "good" || tone === "unknown")) {
+      return { text: `${status.phase}, not ready`, tone: "bad", why: explained(ready), since: ready.lastTransitionTime };
+    }
+    const why = tone === "bad" && typeof status.message === "string" ? status.message : "";
+    return { text: status.phase, tone, why, since: metadata.creationTimestamp };
+  }
   if (ready === undefined) return undefined;
   return ready.status === "True"
     ? { text: "Ready", tone: "good", why: "" }

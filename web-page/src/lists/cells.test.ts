@@ -39,3 +39,8 @@ test("only the rows around the view are drawn, also after the list has shrunk", 
   expect(windowOf(5000, 1000, 200, 10)).toEqual([92, 128]);
   expect(windowOf(3, 1000, 200, 10)).toEqual([0, 3]);
 });
+
+test("a pod of a lost node does not look healthy", () => {
+  const [, , field] = fieldsOf([...columns, { name: "Node", type: "string" }], "pods", ["n1"]);
+  expect(["n1", "n2"].map((node) => field?.tone?.(row(1, "web", "1/1", "Running", "0", "9s", node)))).toEqual(["busy", "good"]);
+});

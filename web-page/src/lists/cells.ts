@@ -27,8 +27,12 @@ function older(age: string, millis: number): string {
 
 const STATUS = /^(Status|Phase|State|Health|Condition)$/i;
 
-/** The fields for the columns of a table. The server sends a row only when it changes, so its ages go on here. */
-export function fieldsOf(columns: Column[], resource: string): (Field & { isWide: boolean })[] {
+/**
+ * The fields for the columns of a table. The server sends a row only when it changes, so its ages go on here.
+ *
+ * @param lostNodes those that are not ready. Their pods are still printed as running
+ */
+export function fieldsOf(columns: Column[], resource: string, lostNodes: string[] = []): (Field & { isWide: boolean })[] {
   const cellOf = (row: Row, name: string) => cellText(row.cells?.[columns.findIndex((column) => column.name === name)]);
   return columns.map(({ name, type, description, priority = 0 }, index) => {
     const printed = (row: Row) => cellText(row.cells?.[index]);
@@ -49,7 +53,8 @@ export function fieldsOf(columns: Column[], resource: string): (Field & { isWide
       return { ...field, text, value: (row) => Number.parseInt(printed(row), 10) || 0 };
     }
     if (STATUS.test(name) || (resource === "events" && name === "Type")) {
-      const isUnready = (row: Row) => resource === "pods" && toneOf(cellOf(row, "Ready")) !== "good";
+      const isUnready = (row: Row) =>
+        resource === "pods" && (toneOf(cellOf(row, "Ready")) !== "good" || lostNodes.includes(cellOf(row, "Node")));
       return { ...field, tone: (row) => (printed(row) === "Running" && isUnready(row) ? "busy" : toneOf(printed(row))) };
     }
     if (name === "Ready" && resource !== "pods") {

@@ -1,8 +1,8 @@
 import "./lists.css";
 import { useMemo } from "preact/hooks";
-import { type Kind, kindKey } from "../api/discovery";
+import { type Kind, kindByKey, kindKey } from "../api/discovery";
 import type { Row } from "../api/follow";
-import { title } from "../api/objects";
+import { condition, title } from "../api/objects";
 import { useList } from "../api/use-list";
 import { memory, type Usage, useUsage } from "../charts/usage";
 import Create from "../editor/create";
@@ -44,8 +44,10 @@ export function ListView({ kind }: { kind: Kind }) {
   } = useRoute().query;
   const list = useList(kind, { namespace, labelSelector: labels, fieldSelector, asTable: true });
   const { usage } = useUsage(now, namespace, moment === null && (key === "pods" || key === "nodes"));
+  const nodes = useList(key === "pods" ? kindByKey(kinds, "nodes") : undefined);
+  const lostNodes = nodes.objects.filter((node) => condition(node, "Ready")?.status !== "True").map(title);
   const fields = useMemo(() => {
-    const shown: Field[] = fieldsOf(list.columns, key).filter(({ isWide }) => wide || !isWide);
+    const shown: Field[] = fieldsOf(list.columns, key, lostNodes).filter(({ isWide }) => wide || !isWide);
     if (shown.length === 0) shown.push({ name: "Name", text: ({ metadata }) => metadata.name });
     const all = [
       ...shown.slice(0, 1),
@@ -57,7 +59,7 @@ export function ListView({ kind }: { kind: Kind }) {
     return isNarrow()
       ? all.toSorted((a, b) => Number(b === all[0]) - Number(a === all[0]) || Number(!!b.tone) - Number(!!a.tone))
       : all;
-  }, [list.columns, key, kind.namespaced, namespace, wide, usage]);
+  }, [list.columns, key, kind.namespaced, namespace, wide, usage, lostNodes.join()]);
   const isDescending = sorting.startsWith("-");
   const by = sorting.slice(Number(isDescending));
   const rows = useMemo(

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { kindByKey } from "../api/discovery";
-import { nodeStatus, toneOf } from "../api/health";
 import type { KubeObject } from "../api/objects";
+import { statusOf } from "../api/status";
 import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
 import { go, objectHref, useRoute } from "../shell/route";
@@ -119,9 +119,10 @@ interface NodeProps {
 }
 
 function NodeCard({ name, node, isGone, dots, hasNames }: NodeProps) {
-  const status = node ? nodeStatus(node) : isGone && name ? "Deleted" : "";
+  const known = node && statusOf(node);
+  const status = known?.text ?? (isGone && name ? "Deleted" : "");
   const count = dots.filter(({ hasEnded }) => !hasEnded).length;
-  const tone = status === "Deleted" ? "bad" : toneOf(status);
+  const tone = status === "Deleted" ? "bad" : (known?.tone ?? "unknown");
   return (
     <div class={`map-node ${name ? tone : "waiting"}`} data-node={name}>
       <div class="map-node-head">

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { pathOf } from "../api/discovery";
 import { type Answer, TABLE } from "../api/follow";
-import { toneOf } from "../api/health";
+import { isStranded, toneOf } from "../api/health";
 import type { Container, ContainerStatus, KubeObject, ObjectProps } from "../api/objects";
 import { conditionTone, containerTrouble } from "../api/status";
 import { useGet } from "../api/use-get";
@@ -140,10 +140,12 @@ function ContainerEntry({
   container,
   status,
   sort,
+  isLost,
 }: {
   container: Container;
   status: ContainerStatus | undefined;
   sort: string;
+  isLost: boolean;
 }) {
   const { waiting, terminated, running } = status?.state ?? {};
   const state = running ? (status?.ready || sort ? "Running" : "NotReady") : (waiting?.reason ?? terminated?.reason);
@@ -153,7 +155,8 @@ function ContainerEntry({
       <div class="entry-head">
         <strong>{container.name}</strong>
         {sort && <span class="muted">{sort}</span>}
-        {state && <Badge tone={toneOf(state)}>{state}</Badge>}
+        {state && <Badge tone={isLost && running ? "unknown" : toneOf(state)}>{state}</Badge>}
+        {isLost && running && <span class="muted">when its node last answered</span>}
         <span class="entry-end">
           <Age time={running?.startedAt ?? terminated?.finishedAt} />
         </span>
@@ -179,7 +182,13 @@ export function Containers({ object }: { object: KubeObject }) {
   const { initContainerStatuses, containerStatuses, ephemeralContainerStatuses } = object.status ?? {};
   const entries = (sort: string, containers: Container[] = [], statuses: ContainerStatus[] = []) =>
     containers.map((one) => (
-      <ContainerEntry key={one.name} container={one} sort={sort} status={statuses.find(({ name }) => name === one.name)} />
+      <ContainerEntry
+        key={one.name}
+        container={one}
+        sort={sort}
+        isLost={isStranded(object)}
+        status={statuses.find(({ name }) => name === one.name)}
+      />
     ));
   return (
     <Card title="Containers">

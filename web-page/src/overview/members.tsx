@@ -1,3 +1,4 @@
+import { Refusal, reason } from "../api/api";
 import type { Tone } from "../api/health";
 import { useGet } from "../api/use-get";
 import { useCluster } from "../shell/context";
@@ -14,11 +15,16 @@ export interface Members {
 
 const PATH = "/troupe/members";
 
-/** Undefined in the past, and without the right. There are no members if the journal is not replicated. */
-export function useMembers(): Members | undefined {
+/** Undefined in the past, without the right, and with a problem. There are no members if the journal is not replicated. */
+export function useMembers(): { members: Members | undefined; problem: string } {
   const { now, moment, canRead } = useCluster();
-  const { value } = useGet<Partial<Members>>(now, moment === null && canRead(PATH) ? PATH : "", { everyMillis: 5000 });
-  return value && { failuresTolerated: 0, members: [], ...value };
+  const { value, failure, setback } = useGet<Partial<Members>>(now, moment === null && canRead(PATH) ? PATH : "", {
+    everyMillis: 5000,
+  });
+  const cause = setback ?? failure;
+  if (cause === undefined) return { members: value && { failuresTolerated: 0, members: [], ...value }, problem: "" };
+  const isNotOffered = cause instanceof Refusal && [403, 404].includes(cause.code);
+  return { members: undefined, problem: isNotOffered ? "" : `The state of the control plane is not known: ${reason(cause)}` };
 }
 
 /** The members that do not answer. */

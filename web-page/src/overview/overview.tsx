@@ -74,9 +74,10 @@ export function Overview() {
   const daemonSets = useKind("daemonsets.apps");
   const jobs = useKind("jobs.batch");
   const claims = useKind("persistentvolumeclaims");
+  const volumes = useKind("persistentvolumes");
   const warnings = useKind("events", "type=Warning");
-  const members = useMembers();
-  const others = [nodes, deployments, statefulSets, daemonSets, jobs, claims];
+  const { members, problem: membersProblem } = useMembers();
+  const others = [nodes, deployments, statefulSets, daemonSets, jobs, claims, volumes];
   const lists = [pods, ...others];
   const found = silentMembers(members).concat(
     troubles(
@@ -86,7 +87,7 @@ export function Overview() {
       now,
     ),
   );
-  const problems = [...new Set(lists.map(({ problem }) => problem))].filter(Boolean);
+  const problems = [...new Set(lists.map(({ problem }) => problem)), membersProblem].filter(Boolean);
 
   const verdict = (): [Tone, string] => {
     const where = namespace ? ` in ${namespace}` : "";

@@ -47,3 +47,12 @@ test("a lost node comes first, and explains its pods", () => {
   ]);
   expect(told([pod("a", 60, { phase: "Running" })], [web(2), node])).toEqual(["Node n1 bad 0 silent"]);
 });
+
+test("an unfinished Job whose pods all fail is a trouble, and so is a failed volume", () => {
+  const job = sample("Job", "load", { status: { failed: 2 } });
+  const volume = sample("PersistentVolume", "disk", { status: { phase: "Failed", message: "cannot be deleted" } });
+  expect(told([], [job, volume])).toEqual([
+    "Job load bad 0 2 pods have failed, and none has succeeded.",
+    "PersistentVolume disk bad 0 cannot be deleted",
+  ]);
+});
