@@ -35,3 +35,15 @@ test("warnings are read from their header", () => {
   const header = '299 - "unknown field \\"spec.a\\"", 299 - "a, b"';
   expect(warnings(new Response("", { headers: { Warning: header } }))).toEqual(['unknown field "spec.a"', "a, b"]);
 });
+
+test("a line that is too long is cut", async () => {
+  const body = new ReadableStream<Uint8Array>({
+    start(controller) {
+      for (const part of ["abcdef", "gh", "i\nabcd\nx"]) controller.enqueue(new TextEncoder().encode(part));
+      controller.close();
+    },
+  });
+  const read: string[] = [];
+  for await (const line of lines(body, 4)) read.push(line);
+  expect(read).toEqual(["abcd…", "abcd", "x"]);
+});

@@ -8,17 +8,21 @@ export class Refusal extends Error {
   }
 }
 
-/** Splits a stream of bytes into lines. */
-export async function* lines(body: ReadableStream<Uint8Array> | null): AsyncGenerator<string> {
+/** Splits a stream of bytes into lines. @param longest what a line has beyond this many characters is replaced by `…` */
+export async function* lines(
+  body: ReadableStream<Uint8Array> | null,
+  longest = Number.POSITIVE_INFINITY,
+): AsyncGenerator<string> {
   if (body === null) return;
   const reader = body.getReader();
   const decoder = new TextDecoder();
+  const cut = (line: string) => (line.length > longest ? `${line.slice(0, longest)}…` : line);
   let rest = "";
   try {
     for (;;) {
       const { done, value } = await reader.read();
       rest += done ? decoder.decode() : decoder.decode(value, { stream: true });
-      const parts = rest.split("\n");
+      const parts = rest.split("\n").map(cut);
       rest = parts.pop() ?? "";
       yield* parts;
       if (done) {

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Api, reason } from "./api";
 import { withoutWaiting } from "./fake-time";
 import { follow, type Row } from "./follow";
-import { watchResponse } from "./watch";
+import { type Watch, watchResponse } from "./watch";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -68,4 +68,22 @@ test("without the right to watch, a collection is listed again and again", async
 test("the past is read once", async () => {
   const { asked } = await run([list("1", pod("a", "1"))], new Api("").at("/troupe/at/1"));
   expect(asked).toEqual(["/troupe/at/1/api/v1/pods"]);
+});
+
+/** The seconds at which the first four watches begin, if each ends like this. */
+async function watchTimes(ending: () => Promise<void>) {
+  const end = new AbortController();
+  const times: number[] = [];
+  vi.stubGlobal("fetch", async () => ({ ok: true, json: async () => ({ metadata: { resourceVersion: "1" } }) }));
+  const watch: Watch = async () => (times.push(Date.now()) === 4 ? end.abort() : ending());
+  await withoutWaiting(() => follow(new Api(""), "/api/v1/pods", false, end.signal, { changed() {}, failed() {} }, watch));
+  return times.map((time) => (time - (times[0] ?? 0)) / 1000);
+}
+
+test("a silent watch is replaced", async () => {
+  expect(await watchTimes(() => new Promise(() => {}))).toEqual([0, 151, 302, 453]);
+});
+
+test("the pauses grow while only the watch fails", async () => {
+  expect(await watchTimes(() => Promise.reject(new TypeError("network")))).toEqual([0, 1, 3, 7]);
 });

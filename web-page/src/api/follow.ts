@@ -32,6 +32,30 @@ export const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/j
 /** For those who may list a collection and cannot watch it. */
 const POLL_MILLIS = 10_000;
 
+/** The server sends a bookmark each minute. */
+const SILENCE_MILLIS = 150_000;
+
+/** Ends a watch that is silent for too long, since a dead connection may never report its end. */
+async function whileHeard(signal: AbortSignal, run: (signal: AbortSignal, heard: () => void) => Promise<void>): Promise<void> {
+  const silence = new AbortController();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  try {
+    await new Promise<void>((resolve, reject) => {
+      const heard = () => {
+        clearTimeout(timer);
+        timer = setTimeout(() => {
+          resolve();
+          silence.abort();
+        }, SILENCE_MILLIS);
+      };
+      heard();
+      run(AbortSignal.any([signal, silence.signal]), heard).then(resolve, reject);
+    });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 export interface Follower {
   /** receives all objects after each change; the map stays the same */
   changed(objects: Map<string, Row>, columns: Column[]): void;
@@ -74,20 +98,24 @@ export async function follow(
         columns = list.columnDefinitions ?? [];
         revision = list.metadata.resourceVersion || "0";
         changed(objects, columns);
-        wait = SHORTEST_PAUSE;
       }
       if (api.past !== "") return;
       const query = `${path.includes("?") ? "&" : "?"}watch=true&allowWatchBookmarks=true&resourceVersion=${revision}`;
-      await watch<Answer>(api, path + query, signal, ({ type, object }) => {
-        const rows = type === "ERROR" || type === "BOOKMARK" ? [] : rowsOf(object, false);
-        revision = type === "ERROR" ? "" : (object.metadata.resourceVersion ?? rows[0]?.metadata.resourceVersion ?? revision);
-        for (const row of rows) {
-          if (type === "DELETED") objects.delete(title(row));
-          else objects.set(title(row), row);
-        }
-        if (rows.length > 0) changed(objects, columns);
-      });
-      await pause(SHORTEST_PAUSE, signal); // the server has ended the watch, as it does from time to time
+      await whileHeard(signal, (listening, heard) =>
+        watch<Answer>(api, path + query, listening, ({ type, object }) => {
+          heard();
+          if (type !== "ERROR") wait = SHORTEST_PAUSE;
+          const rows = type === "ERROR" || type === "BOOKMARK" ? [] : rowsOf(object, false);
+          revision = type === "ERROR" ? "" : (object.metadata.resourceVersion ?? rows[0]?.metadata.resourceVersion ?? revision);
+          for (const row of rows) {
+            if (type === "DELETED") objects.delete(title(row));
+            else objects.set(title(row), row);
+          }
+          if (rows.length > 0) changed(objects, columns);
+        }),
+      );
+      await pause(wait, signal); // the server has ended the watch, as it does from time to time
+      wait = revision === "" ? longer(wait) : SHORTEST_PAUSE;
     } catch (failure) {
       if (signal.aborted) return;
       const cannotWatch = revision !== "" && failure instanceof Refusal && [403, 405].includes(failure.code);

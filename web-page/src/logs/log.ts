@@ -11,6 +11,9 @@ export interface LogChoice {
   pollMillis?: number | undefined;
 }
 
+/** A container may write for ever without ending its line. */
+const LONGEST_LINE = 65_536;
+
 /** A time with up to nine digits after the second, as a text that sorts. */
 export const sortable = (time: string) =>
   Math.floor(Date.parse(time) / 1000) + (/\.\d+/.exec(time)?.[0] ?? ".").padEnd(".123456789".length, "0");
@@ -73,7 +76,7 @@ export async function readLog(
     try {
       const { body } = await api.get(`${path}/log?${query}`, signal);
       failed(null);
-      for await (const line of lines(body)) {
+      for await (const line of lines(body, LONGEST_LINE)) {
         const text = known.take(line);
         if (text === null) continue;
         add(text, known.time);

@@ -5,6 +5,8 @@ import { ask, type Change, type Extent, type Parameters } from "./journal";
 import { type Answer, insist, refused } from "./use-answer";
 
 const POLL_MILLIS = 3000;
+/** After this long without an answer, much may have been missed. It is also the pause after a refusal. */
+const GAP_MILLIS = 30_000;
 const FIRST_REVISIONS = 2000;
 /** One search of all objects ends after this many revisions, and the user may ask for more. */
 const MOST_REVISIONS = 100_000;
@@ -59,12 +61,22 @@ export function useChanges(filter: Parameters, page: number, upTo: Date | null):
       }
       show();
     };
+    const beginAgain = () => {
+      [changes, oldest, newest] = [[], -1, -1];
+      return older();
+    };
+    let readAt = Date.now();
     const newer = async () => {
+      if (Date.now() - readAt > GAP_MILLIS) {
+        const { head } = await ask<Extent>(now, "extent", {}, end.signal);
+        if (head.head - newest > FIRST_REVISIONS || newest < head.compacted) await beginAgain();
+      }
       // The revision after the newest would be refused, as one of the future.
       const { last, found } = await read({ from: newest });
       const added = found.filter(({ revision }) => revision > newest);
       changes = added.concat(changes);
       newest = Math.max(newest, last);
+      readAt = Date.now();
       // New rows do not push out those that the user is reading.
       wanted = Math.min(wanted + added.length, Math.max(wanted, 10 * page));
       const dropped = changes.splice(Math.max(MOST_KEPT, wanted));
@@ -83,8 +95,10 @@ export function useChanges(filter: Parameters, page: number, upTo: Date | null):
       void inTurn(older);
     };
     const follow = async () => {
-      for (let goesOn = await inTurn(older); goesOn; goesOn = (document.hidden && !end.signal.aborted) || (await inTurn(newer))) {
-        await pause(POLL_MILLIS, end.signal);
+      let isRead = await inTurn(older);
+      while (!end.signal.aborted) {
+        await pause(isRead ? POLL_MILLIS : GAP_MILLIS, end.signal);
+        if (!document.hidden) isRead = await inTurn(isRead ? newer : beginAgain);
       }
     };
     void (upTo ? inTurn(older) : follow());
