@@ -13,12 +13,14 @@ import { drain, type Eviction, fateOf } from "./drain";
 export function Drain({ kind, object, close }: DialogProps) {
   const { now, kinds } = useCluster();
   const node = object.metadata.name;
-  const [acceptsLoss, setAcceptsLoss] = useState(false);
+  const [accepted, setAccepted] = useState<string[]>([]);
   const [hasBegun, setBegun] = useState(false);
   const list = useList(hasBegun ? undefined : kindByKey(kinds, "pods"), { fieldSelector: `spec.nodeName=${node}` });
   const pods = useMemo(() => list.objects.toSorted(byName).map((pod) => ({ pod, ...fateOf(pod) })), [list.objects]);
-  if (hasBegun) return <Progress node={node} acceptsLoss={acceptsLoss} close={close} />;
-  const losses = pods.filter(({ isLoss }) => isLoss).length;
+  if (hasBegun) return <Progress node={node} accepted={accepted} close={close} />;
+  const lost = pods.filter(({ isLoss }) => isLoss).map(({ pod }) => pod.metadata.uid);
+  const losses = lost.length;
+  const acceptsLoss = lost.every((uid) => accepted.includes(uid));
   const rows = pods
     .toSorted((a, b) => Number(b.isLoss) - Number(a.isLoss) || Number(a.stays) - Number(b.stays))
     .map(({ pod, stays, isLoss, note }): Row => {
@@ -29,17 +31,21 @@ export function Drain({ kind, object, close }: DialogProps) {
       title={`Drain Node ${node}?`}
       verb="Drain"
       isDangerous
-      isReady={list.loaded && (losses === 0 || acceptsLoss)}
+      isReady={list.loaded && !list.forbidden && list.problem === "" && acceptsLoss}
       act={() => now.patch(pathOf(kind, "", node), { spec: { unschedulable: true } })}
       close={(isDone) => (isDone ? setBegun(true) : close(false))}
     >
       <p>The node is cordoned, and its pods are evicted as fast as their disruption budgets allow.</p>
-      <Problem text={list.problem} />
+      <Problem text={list.forbidden ? "You may not list the pods of this node." : list.problem} />
       <Pods rows={rows} />
       {losses > 0 && (
         <label>
-          <input type="checkbox" checked={acceptsLoss} onChange={(event) => setAcceptsLoss(event.currentTarget.checked)} /> Also
-          evict {losses === 1 ? "the pod that is lost or loses data" : `the ${losses} pods that are lost or lose data`}
+          <input
+            type="checkbox"
+            checked={acceptsLoss}
+            onChange={(event) => setAccepted(event.currentTarget.checked ? lost : [])}
+          />{" "}
+          Also evict {losses === 1 ? "the pod that is lost or loses data" : `the ${losses} pods that are lost or lose data`}
         </label>
       )}
     </Confirm>
@@ -54,15 +60,15 @@ const TONES: Record<Eviction["state"], Tone> = {
   Gone: "good",
 };
 
-function Progress({ node, acceptsLoss, close }: { node: string; acceptsLoss: boolean; close: DialogProps["close"] }) {
+function Progress({ node, accepted, close }: { node: string; accepted: string[]; close: DialogProps["close"] }) {
   const { now } = useCluster();
   const [{ evictions, problem }, setState] = useState({ evictions: [] as Eviction[], problem: "" });
   const [isDone, setDone] = useState(false);
   useEffect(() => {
     const end = new AbortController();
-    void drain(now, node, acceptsLoss, end.signal, (evictions, problem) => setState({ evictions, problem })).then(setDone);
+    void drain(now, node, accepted, end.signal, (evictions, problem) => setState({ evictions, problem })).then(setDone);
     return () => end.abort();
-  }, [now, node, acceptsLoss]);
+  }, [now, node, accepted]);
   const gone = evictions.filter(({ state }) => state === "Gone").length;
   const rows = evictions
     .toSorted((a, b) => Number(a.state === "Gone") - Number(b.state === "Gone"))

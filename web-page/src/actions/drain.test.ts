@@ -28,7 +28,7 @@ test("pods of DaemonSets stay, and those without a controller or with data are l
 });
 
 /** Drains a node whose lists are these, one for each round; null is a lost connection. A budget refuses `db` once. */
-async function drained(lists: (KubeObject[] | null)[]) {
+async function drained(lists: (KubeObject[] | null)[], acceptedLosses: string[] = []) {
   const end = new AbortController();
   const evicted: string[] = [];
   const reports = new Set<string>();
@@ -46,7 +46,7 @@ async function drained(lists: (KubeObject[] | null)[]) {
   });
   let isDone = false;
   await withoutWaiting(async () => {
-    isDone = await drain(new Api(""), "node", false, end.signal, (all, problem) =>
+    isDone = await drain(new Api(""), "node", acceptedLosses, end.signal, (all, problem) =>
       reports.add(problem || all.map(({ pod, state }) => `${pod.metadata.name} ${state}`).join(", ")),
     );
   });
@@ -73,4 +73,8 @@ test("a drain waits for budgets, outlasts a lost connection, and ends when the f
 
 test("a loss that the user has not accepted is not evicted", async () => {
   expect(await drained([[pod("bare", "")]])).toEqual({ isDone: false, evicted: [], reports: ["bare Waiting", "bare Refused"] });
+});
+
+test("the consent to one loss does not cover another", async () => {
+  expect((await drained([[pod("seen", ""), pod("later", "")]], ["uid-seen"])).evicted).toEqual(["uid-seen"]);
 });

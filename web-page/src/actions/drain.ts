@@ -51,14 +51,14 @@ async function evict(api: Api, pod: KubeObject): Promise<Eviction> {
  * Evicts the pods that a cordoned node has now until they are gone, or until the signal. Evictions that are refused are
  * repeated. Pods that come later are left alone: one that tolerates the cordon would be replaced and evicted for ever.
  *
- * @param acceptsLoss whether to evict pods that nothing replaces, or that have data
+ * @param acceptedLosses the uids of the pods that may be evicted though nothing replaces them, or they have data
  * @param report receives all evictions after each step, and why the cluster cannot be read
  * @returns whether all are gone
  */
 export async function drain(
   api: Api,
   node: string,
-  acceptsLoss: boolean,
+  acceptedLosses: string[],
   signal: AbortSignal,
   report: (evictions: Eviction[], problem: string) => void,
 ): Promise<boolean> {
@@ -77,7 +77,8 @@ export async function drain(
         const { uid, deletionTimestamp } = pod.metadata;
         if (signal.aborted) return false;
         if (deletionTimestamp) all.set(uid, { pod, state: "Stopping", why: "" });
-        else if (fateOf(pod).isLoss && !acceptsLoss) all.set(uid, { pod, state: "Refused", why: fateOf(pod).note });
+        else if (fateOf(pod).isLoss && !acceptedLosses.includes(uid))
+          all.set(uid, { pod, state: "Refused", why: fateOf(pod).note });
         else all.set(uid, await evict(api, pod));
         tell();
       }

@@ -24,3 +24,5 @@ export function useDraft(key: string): [Draft | undefined, (draft: Draft | null)
   };
   return [drafts.get(key), keep];
 }
+
+export const hasDraft = (key: string) => drafts.has(key);

@@ -119,7 +119,7 @@ function ObjectEditor({ kind, object }: ObjectProps) {
         onInput={type}
       />
       {draft && review && (
-        <Dialog title={`Save ${kind.kind} ${name}?`} onClose={() => setReview(null)}>
+        <Dialog title={`Save ${kind.kind} ${title(object)}?`} onClose={() => setReview(null)}>
           <div class="editor-wide">
             <p>The server accepts these changes.</p>
             {review.map((warning) => (

@@ -30,3 +30,13 @@ test("the user decides about every other change", async () => {
   serve(object("v2", "old", 5, 0));
   expect(await replace(new Api(""), "/web", draft, false)).toEqual({ theirs: toYaml(object("v2", "old", 5, 0)) });
 });
+
+test("a text without a resourceVersion gets that of its base", async () => {
+  vi.stubGlobal("fetch", async (_path: string, { body }: RequestInit) => new Response(body));
+  const sent = async (text: string) => ((await replace(new Api(""), "/web", { ...draft, text }, false)) as Response).text();
+  expect(await sent("metadata:\n    name: a\n")).toBe("metadata:\n    resourceVersion: v1\n    name: a\n");
+  expect(await sent('metadata:\n  name: a\n  resourceVersion: ""\nspec: {}\n')).toBe(
+    "metadata:\n  resourceVersion: v1\n  name: a\nspec: {}\n",
+  );
+  await expect(sent("metadata: {name: a}\n")).rejects.toMatchObject({ code: 400 });
+});

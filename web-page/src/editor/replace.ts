@@ -1,6 +1,6 @@
 import { type Api, Refusal } from "../api/api";
 import type { Draft } from "./drafts";
-import { differsOnlyInStatus, merge } from "./merge";
+import { differsOnlyInStatus, merge, versioned } from "./merge";
 import { parseExactly, withoutOwners } from "./yaml";
 
 export const yamlOf = async (response: Response) => withoutOwners(parseExactly(await response.text()));
@@ -15,7 +15,9 @@ const MOST_ATTEMPTS = 3;
  * @returns the answer, or the object as it is now if somebody else has changed it
  */
 export async function replace(api: Api, path: string, draft: Draft, onlyCheck: boolean): Promise<Response | { theirs: string }> {
-  let { text } = draft;
+  let text = versioned(draft.text, draft.base);
+  if (text === null)
+    throw new Refusal(400, "metadata.resourceVersion is missing. Without it, changes of others could be overwritten.");
   for (let attempt = 1; ; attempt++) {
     try {
       return await api.put(path, text, onlyCheck);

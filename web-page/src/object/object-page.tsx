@@ -1,7 +1,8 @@
 import "./object.css";
 import Actions from "../actions/actions";
-import { apiVersionOf, type Kind } from "../api/discovery";
+import { apiVersionOf, type Kind, pathOf } from "../api/discovery";
 import { statusOf } from "../api/status";
+import { hasDraft } from "../editor/drafts";
 import { useCluster } from "../shell/context";
 import { plural } from "../shell/groups";
 import { href, listPath, objectHref } from "../shell/route";
@@ -23,7 +24,7 @@ export function ObjectPage({ kind, namespace, name, tab }: Props) {
   const cluster = useCluster();
   const { object, loaded, forbidden, problem } = useObject(kind, namespace, name);
   const isGone = loaded && object === undefined && !forbidden && problem === "";
-  const tabs = tabsOf(cluster, kind, namespace, !isGone);
+  const tabs = tabsOf(cluster, kind, namespace, !isGone, cluster.moment === null && hasDraft(pathOf(kind, namespace, name)));
   const shown = tabs.find(({ id }) => id === tab) ?? tabs[0];
   const status = object && statusOf(object);
   const linkTo = (id: string) => objectHref(kind, namespace, name, id);

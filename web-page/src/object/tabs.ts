@@ -29,8 +29,14 @@ const WHY = tab("why", "Why", () => import("../time/why"));
 
 const WITH_PODS = /^(pods|replicationcontrollers|jobs\.batch|(deployments|statefulsets|daemonsets|replicasets)\.apps)$/;
 
-/** The tabs that an object has for this user. One that does not exist has only its history. */
-export function tabsOf({ kinds, can, canRead }: Cluster, kind: Kind, namespace: string, exists: boolean): Tab[] {
+/** The tabs that an object has for this user. One that does not exist has only its history, and a draft of its YAML. */
+export function tabsOf(
+  { kinds, can, canRead }: Cluster,
+  kind: Kind,
+  namespace: string,
+  exists: boolean,
+  hasDraft: boolean,
+): Tab[] {
   const key = kindKey(kind);
   const pods = kindByKey(kinds, "pods");
   const hasPods = exists && pods !== undefined && WITH_PODS.test(key);
@@ -39,7 +45,7 @@ export function tabsOf({ kinds, can, canRead }: Cluster, kind: Kind, namespace: 
     hasPods && can("get", pods, namespace, "log") && LOGS,
     hasPods && key === "pods" && can("create", pods, namespace, "exec") && TERMINAL,
     (hasPods || (exists && key === "nodes")) && USAGE,
-    exists && YAML,
+    (exists || hasDraft) && YAML,
     canRead("/troupe/events") && HISTORY,
     exists && canRead("/troupe/blame") && BLAME,
     canRead("/troupe/why") && WHY,

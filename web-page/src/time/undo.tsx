@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Refusal, reason } from "../api/api";
 import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
@@ -24,6 +24,18 @@ const NOTES: Record<UndoAnswer["notes"][number]["type"], [Tone, string]> = {
 
 const opened = new Store<UndoOptions | null>(null);
 
+interface Outcome {
+  options: UndoOptions;
+  answer: UndoAnswer | null;
+  problem: string;
+}
+
+/** Undos that went wrong after the user had closed their dialogs. */
+const unseen = new Store<Outcome[]>([]);
+
+const isComplete = (answer: UndoAnswer | null) =>
+  Boolean(answer?.written && answer.steps.every(({ result }) => result === "done"));
+
 /** A button that opens the plan of an undo. @param about completes its name for screen readers */
 export function UndoButton({ options, label = "Undo", about = "" }: { options: UndoOptions; label?: string; about?: string }) {
   const { kinds, can, canRead } = useCluster();
@@ -42,36 +54,50 @@ export function UndoButton({ options, label = "Undo", about = "" }: { options: U
 /** The dialog of all those buttons. It lives outside of the views, since an undo may remove the object whose page has opened it. */
 export function OpenUndo() {
   const options = useStore(opened);
-  return options && <UndoDialog options={options} onClose={() => opened.set(null)} />;
+  const [outcome, ...others] = useStore(unseen);
+  if (options) return <UndoDialog key={options} options={options} onClose={() => opened.set(null)} />;
+  return outcome ? (
+    <UndoDialog key={outcome} options={outcome.options} outcome={outcome} onClose={() => unseen.set(others)} />
+  ) : null;
 }
 
 /** Shows the plan that `troupe ui` makes, and has it written when the user confirms. */
-function UndoDialog({ options, onClose }: { options: UndoOptions; onClose: () => void }) {
+function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outcome?: Outcome; onClose: () => void }) {
   const { now, moment } = useCluster();
-  const [answer, setAnswer] = useState<UndoAnswer | null>(null);
-  const [problem, setProblem] = useState("");
-  const [isBusy, setBusy] = useState(true);
+  const [answer, setAnswer] = useState(outcome?.answer ?? null);
+  const [problem, setProblem] = useState(outcome?.problem ?? "");
+  const [isBusy, setBusy] = useState(!outcome);
+  const isClosed = useRef(false);
   const [hasPlanner, setHasPlanner] = useState(true);
   const call = async (confirmed?: string) => {
     setBusy(true);
     setProblem("");
+    const result: Outcome = { options, answer, problem: "" };
     try {
       const next: UndoAnswer = await (await now.post("/ui/undo", { ...options, confirmed })).json();
-      setAnswer(next);
-      if (next.interrupted) setProblem(`The undo was interrupted: ${next.interrupted}`);
+      result.answer = next;
+      if (next.interrupted) result.problem = `The undo was interrupted: ${next.interrupted}`;
       else if (confirmed && !next.written)
-        setProblem("Nothing was changed, because the plan is no longer the same. This is the new one.");
+        result.problem = "Nothing was changed, because the plan is no longer the same. This is the new one.";
     } catch (failure) {
       // A control node knows no such path, and says so in one of these ways.
-      if (failure instanceof Refusal && [401, 403, 404, 405].includes(failure.code)) setHasPlanner(false);
-      else setProblem(confirmed ? `The undo may be unfinished: ${reason(failure)}` : reason(failure));
+      if (!confirmed && failure instanceof Refusal && [401, 403, 404, 405].includes(failure.code)) setHasPlanner(false);
+      else result.problem = confirmed ? `The undo may be unfinished: ${reason(failure)}` : reason(failure);
     }
+    if (confirmed && isClosed.current && (result.problem !== "" || !isComplete(result.answer)))
+      unseen.set([...unseen.value, result]);
+    setAnswer(result.answer);
+    setProblem(result.problem);
     setBusy(false);
   };
-  useEffect(() => void call(), []);
+  useEffect(() => {
+    if (!outcome) void call();
+    return () => {
+      isClosed.current = true;
+    };
+  }, []);
   const steps = answer?.steps ?? [];
   const done = steps.filter(({ result }) => result === "done").length;
-  const isFinished = answer?.written && done === steps.length;
   const isRisky = steps.some(({ action, warnings }) => ACTIONS[action][0] === "bad" || warnings.length > 0);
   return (
     <Dialog title="Undo" onClose={onClose}>
@@ -84,7 +110,7 @@ function UndoDialog({ options, onClose }: { options: UndoOptions; onClose: () =>
         {answer ? <Plan answer={answer} /> : isBusy && <Empty>Making the plan…</Empty>}
         <Problem text={problem} />
         <p role="status">{answer?.written ? `Undone: ${done} of ${steps.length}.` : answer && isBusy ? "Undoing…" : ""}</p>
-        {isFinished ? (
+        {answer && isComplete(answer) ? (
           answer.reverse !== "" && <Command title="To undo this" command={answer.reverse} />
         ) : (
           <Command title={answer?.written ? "To finish it" : "In a terminal"} command={answer?.repeat ?? undoCommand(options)} />
