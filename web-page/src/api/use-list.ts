@@ -21,7 +21,8 @@ const FORBIDDEN: List = { ...UNREAD, loaded: true, forbidden: true };
 
 /**
  * The objects of a collection, which follow their changes in the present. Nothing is read without a kind, or without the right.
- * When the moment changes, the objects stay until those of the new moment are there.
+ * From one past moment to another, the objects stay until the new ones are there. The past never stands in for the present, nor
+ * the reverse.
  */
 export function useList(what: Kind | string | null | undefined, options: ListOptions = {}): List {
   const cluster = useCluster();
@@ -32,11 +33,12 @@ export function useList(what: Kind | string | null | undefined, options: ListOpt
   const isForbidden = !!what && typeof what !== "string" && !cluster.can("list", what, namespace);
   const base = !what || isForbidden ? "" : typeof what === "string" ? what : pathOf(what, namespace);
   const path = base && query.size > 0 ? `${base}?${query}` : base;
-  const [shown, setShown] = useState({ path, list: UNREAD });
+  const isPresent = api.past === "";
+  const [shown, setShown] = useState({ path, isPresent, list: UNREAD });
   useLayoutEffect(() => {
     if (path === "") return;
-    return subscribe(api, path, asTable, (list) => list.loaded && setShown({ path, list }));
+    return subscribe(api, path, asTable, (list) => list.loaded && setShown({ path, isPresent, list }));
   }, [api, path, asTable]);
   if (isForbidden) return FORBIDDEN;
-  return shown.path === path ? shown.list : UNREAD;
+  return shown.path === path && shown.isPresent === isPresent ? shown.list : UNREAD;
 }

@@ -2,7 +2,9 @@ import { useCallback, useMemo, useState } from "preact/hooks";
 import { kindByKey } from "../api/discovery";
 import { containers, type ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
+import { go, useRoute } from "../shell/route";
 import { Action, Empty, Problem } from "../ui";
+import { LateInput } from "../ui/late-input";
 import { finder } from "./lines";
 import { LogText } from "./log-text";
 import { usePodsOf } from "./pods-of";
@@ -11,6 +13,8 @@ import { useLines } from "./use-lines";
 import "./logs.css";
 
 const AMOUNTS = [100, 1000, 10_000];
+/** All containers, in a link. */
+const ALL = "*";
 
 /** The log of a pod, or those of all pods of a workload in the order of their times. */
 export default function Logs({ kind, object }: ObjectProps) {
@@ -27,9 +31,18 @@ function Reader({ kind, object }: ObjectProps) {
   const isPod = kind.kind === "Pod";
   const pods = usePodsOf({ kind, object });
   const names = useMemo(() => [...new Set(pods.objects.flatMap(containers))], [pods.objects]);
-  const [container, setContainer] = useState(isPod ? (names[0] ?? "") : "");
-  const [choice, setChoice] = useState({ previous: false, follow: true, lines: 1000 });
-  const [search, setSearch] = useState("");
+  const { container: linked = isPod ? (names[0] ?? "") : ALL, previous, q: search = "" } = useRoute().query;
+  const container = linked === ALL ? "" : linked;
+  const [follows, setFollows] = useState(true);
+  const [amount, setAmount] = useState(1000);
+  const choice = useMemo(
+    () => ({ previous: !!previous, follow: follows && !previous, lines: amount }),
+    [previous, follows, amount],
+  );
+  const choose = (follow: boolean, isPrevious: boolean) => {
+    setFollows(follow);
+    go({ previous: isPrevious ? "1" : null }, true);
+  };
   const [showsTimes, setShowsTimes] = useState(false);
   const [wraps, setWraps] = useState(true);
   const all = useMemo(() => sourcesOf(pods.objects, container, choice.previous), [pods.objects, container, choice.previous]);
@@ -62,14 +75,12 @@ function Reader({ kind, object }: ObjectProps) {
   return (
     <div class="logs">
       <div class="toolbar">
-        <input
-          type="search"
-          aria-label="Search the log"
-          placeholder="Search the log"
-          value={search}
-          onInput={(event) => setSearch(event.currentTarget.value)}
-        />
-        <select aria-label="Container" value={container} onChange={(event) => setContainer(event.currentTarget.value)}>
+        <LateInput label="Search the log" placeholder="Search the log" value={search} eager commit={(q) => go({ q }, true)} />
+        <select
+          aria-label="Container"
+          value={container}
+          onChange={(event) => go({ container: event.currentTarget.value || ALL }, true)}
+        >
           {(!isPod || names.length > 1) && <option value="">All containers</option>}
           {names.map((one) => (
             <option key={one}>{one}</option>
@@ -78,18 +89,14 @@ function Reader({ kind, object }: ObjectProps) {
         <select
           aria-label="Lines to begin with"
           value={choice.lines}
-          onChange={(event) => setChoice({ ...choice, lines: Number(event.currentTarget.value) })}
+          onChange={(event) => setAmount(Number(event.currentTarget.value))}
         >
           {AMOUNTS.map((amount) => (
             <option key={amount} value={amount}>{`Last ${amount} lines`}</option>
           ))}
         </select>
-        <Switch name="Follow" isOn={choice.follow} set={(follow) => setChoice({ ...choice, follow, previous: false })} />
-        <Switch
-          name="Previous run"
-          isOn={choice.previous}
-          set={(previous) => setChoice({ ...choice, previous, follow: !previous })}
-        />
+        <Switch name="Follow" isOn={choice.follow} set={(follow) => choose(follow, false)} />
+        <Switch name="Previous run" isOn={choice.previous} set={(isOn) => choose(true, isOn)} />
         <Switch name="Times" isOn={showsTimes} set={setShowsTimes} />
         <Switch name="Wrap" isOn={wraps} set={setWraps} />
         <Action act={download} can={found.length > 0}>

@@ -16,3 +16,10 @@ test("another view keeps only the namespace and the moment", () => {
   expect(changed(route, { path: "/map" })).toBe("#/map?ns=shop&at=2026-12-01T17:50:00Z");
   expect(changed(route, { at: null, labels: "app=web" })).toBe("#/k/pods?ns=shop&q=web&labels=app%3Dweb");
 });
+
+test("dots are no name and no namespace", () => {
+  for (const hash of ["#/k/pods/shop/..", "#/k/pods/%2E%2E/web", "#/k/pods/shop/.", "#/k/pods?ns=.."]) {
+    expect(parse(hash), hash).toMatchObject({ view: "unknown", kind: "", namespace: "", name: "" });
+  }
+  expect(parse("#/k/pods?ns=..").query).toEqual({});
+});

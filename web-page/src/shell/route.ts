@@ -38,6 +38,10 @@ export function parse(hash: string): Route {
   else if (first === "map" || first === "changes") view = first;
   else if (first === "k" && kind !== "") view = name === "" ? "list" : "object";
   const query = Object.fromEntries(new URLSearchParams(search));
+  // In the path of a request, a browser would resolve these, and so reach another object.
+  if ([namespace, name, query.ns].some((part) => part === "." || part === "..")) {
+    return { view: "unknown", path, kind: "", namespace: "", name: "", tab: "", query: {} };
+  }
   return { view, path, kind, namespace: namespace === "-" ? "" : namespace, name, tab, query };
 }
 

@@ -55,9 +55,8 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
   }, [hasStarted]);
 
   const place = [route.view, route.kind, route.namespace, route.name].join("/");
-  // A view stays while its moment changes. One that is opened in the past does not begin with the present.
-  const shownPlace = useRef("");
-  if (at === "" || found?.at) shownPlace.current = place;
+  // A view stays from one past moment to the next. The present is never shown under the banner of the past.
+  const hasMoment = at === "" || Boolean(found?.at);
   const lastPlace = useRef(place);
   useLayoutEffect(() => {
     if (lastPlace.current === place) return;
@@ -104,7 +103,7 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
               <View title="This moment cannot be shown">
                 <Problem text={problem} />
               </View>
-            ) : isReady && shownPlace.current === place ? (
+            ) : isReady && hasMoment ? (
               <Boundary key={place}>
                 <Views route={route} />
               </Boundary>

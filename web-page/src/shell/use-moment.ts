@@ -16,6 +16,9 @@ export interface Moment {
   problem: string;
 }
 
+/** The time that a link names; null for a revision or a duration, whose time only the server knows. */
+export const timeIn = (at: string) => (/^\d{4}-\d\d-\d\dT/.test(at) && !Number.isNaN(Date.parse(at)) ? new Date(at) : null);
+
 /** The API of the moment in the link. The moment before stays until the server has found the new one; at first that is null. */
 export function useMoment(now: Api, at: string): Moment | null {
   const present = { at: "", api: now, moment: null, problem: "" };
@@ -23,7 +26,7 @@ export function useMoment(now: Api, at: string): Moment | null {
   useEffect(() => {
     if (at === "") return setFound({ at, api: now, moment: null, problem: "" });
     const end = new AbortController();
-    const asked = /^\d{4}-\d\d-\d\dT/.test(at) && !Number.isNaN(Date.parse(at)) ? new Date(at) : null;
+    const asked = timeIn(at);
     const find = async () => {
       while (!end.signal.aborted) {
         try {

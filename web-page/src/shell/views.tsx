@@ -17,9 +17,17 @@ const Compare = lazy(() => import("../time/compare"));
 export function Views({ route }: { route: Route }) {
   const { kinds, moment } = useCluster();
   const kind = kindByKey(kinds, route.kind);
-  if (route.query.compare) {
+  if (route.view === "object" && kind?.namespaced && route.namespace === "") {
     return (
-      <View title={kind ? `Comparison of ${plural(kind)}` : "Comparison"}>
+      <View title="Not found">
+        <Empty>The link names no namespace, and each {kind.kind} is in one.</Empty>
+      </View>
+    );
+  }
+  if (route.query.compare) {
+    const name = route.view === "object" ? route.name : "";
+    return (
+      <View title={kind ? `Comparison of ${name ? `${kind.kind} ${name}` : plural(kind)}` : "Comparison"}>
         <Compare kind={kind} />
       </View>
     );

@@ -38,14 +38,20 @@ export default function Compare({ kind }: { kind?: Kind | undefined }) {
 
 function Differences({ kind, from }: { kind: Kind | undefined; from: string }) {
   const cluster = useCluster();
-  const { people } = useRoute().query;
+  const route = useRoute();
+  const { people } = route.query;
+  const name = kind && route.view === "object" ? route.name : "";
   const [count, setCount] = useState(PAGE);
   const [readings, setReadings] = useState(0);
-  const namespace = kind?.namespaced === false ? "" : cluster.namespace;
+  const namespace = kind?.namespaced === false ? "" : name ? route.namespace : cluster.namespace;
   const parameters = { from, namespace, kind: kind && kindKey(kind), people: people && "true" };
-  const answer = useAnswer(JSON.stringify(parameters), readings, async (signal) => {
+  const answer = useAnswer(JSON.stringify([parameters, name]), readings, async (signal) => {
     const { head, lines } = await ask<{ from: number }, Difference>(cluster.now, "diff", parameters, signal);
-    return { to: String(head.from), readAt: Date.now(), lines: lines.sort(byInterest) };
+    return {
+      to: String(head.from),
+      readAt: Date.now(),
+      lines: lines.filter((line) => !name || line.name === name).sort(byInterest),
+    };
   });
   const { to = "", readAt = 0, lines = [] } = answer.value ?? {};
   return (

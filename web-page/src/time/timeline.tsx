@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useCluster } from "../shell/context";
 import { go, useRoute } from "../shell/route";
+import { timeIn } from "../shell/use-moment";
 import { Action } from "../ui";
 import { ask, type Extent } from "./journal";
 import { MARK_TYPES, neighbour, stepSeconds } from "./marks";
@@ -53,7 +54,8 @@ export default function Timeline() {
 
 /** The moment of the link, or the one that the user is moving to. */
 function useTime(begins: number) {
-  const linked = Date.parse(useRoute().query.at ?? "") || null;
+  const { moment } = useCluster();
+  const linked = (timeIn(useRoute().query.at ?? "") ?? moment)?.getTime() ?? null;
   const [moving, setMoving] = useState<number | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => setMoving(null), [linked]);
