@@ -22,7 +22,7 @@ public final class FakeNodes implements NodeAccess {
     public volatile @Nullable StreamRequest lastStream;
     public volatile @Nullable LogRequest lastLog;
 
-    volatile @Nullable NodeUsage usage;
+    public volatile @Nullable NodeUsage usage;
 
     /** One line that names the pod. */
     @Override
