@@ -16,15 +16,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replay",
         description =
-                "Events a second of a history and of a verification, objects a second of a state, and how long the web page waits"
+                "Events a second of a history and of a verification, objects a second of a state, and how long a client waits"
                         + " for another point in time.")
 final class ReplayBenchmark implements Callable<Integer> {
     private static final int CHANGES_AN_OBJECT = 4;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MILLIS_PER_SECOND = 1000;
 
-    /** What the web page requests when its time slider moves. */
-    private static final String PAGE =
+    /** The usual kinds at one moment. */
+    private static final String STATE =
             "/troupe/replay?kind=Node,Pod,Deployment,StatefulSet,DaemonSet,Job,Service,Ingress&at=";
 
     @Mixin
@@ -68,7 +68,7 @@ final class ReplayBenchmark implements Callable<Integer> {
         long proved = System.nanoTime();
         long objects = client.get("/troupe/replay").lines().count() - 1;
         long shown = System.nanoTime();
-        client.get(PAGE + middle);
+        client.get(STATE + middle);
         long jumped = System.nanoTime();
         long rows = Json.read(verdict).path("rows").asLong();
         if (!Json.read(verdict).path("differences").asText().equals("0")) {
