@@ -31,10 +31,11 @@ public final class MarksRoute implements HistoryRoute {
 
     @Override
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
-        parts.lines(requestContext, out -> answer(requestContext.query(), parts.visibleTo(caller), out));
+        parts.lines(requestContext, out -> answer(requestContext, parts.visibleTo(caller), out));
     }
 
-    private void answer(Query query, VisiblePast visible, OutputStream out) {
+    private void answer(RequestContext requestContext, VisiblePast visible, OutputStream out) {
+        Query query = requestContext.query();
         if (!query.has("after") || !query.text("step").matches("[1-9]\\d{0,6}")) {
             throw ApiException.badRequest("must specify a moment as after, and a number of seconds as step");
         }
@@ -52,6 +53,10 @@ public final class MarksRoute implements HistoryRoute {
         Marks marks = new Marks(Long.parseLong(query.text("step")));
         if (after < upTo) {
             history.story(new RevisionRange(after, upTo, null), entry -> {
+                // The page gives up a request with each step of a zoom, and nothing is written before the end.
+                if (requestContext.request().response().closed()) {
+                    throw ApiException.timeout("the client has disconnected", 0);
+                }
                 // A lost node concerns every namespace.
                 marks.take(
                         entry,

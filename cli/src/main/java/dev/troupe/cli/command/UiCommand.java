@@ -24,7 +24,10 @@ public final class UiCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "The port on 127.0.0.1 (default: any free one).")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The port on 127.0.0.1 (default: any free one). Choose one that has served no other pages.")
     private int port;
 
     @Option(names = "--no-browser", description = "Only prints the link.")
@@ -35,13 +38,15 @@ public final class UiCommand implements Callable<Integer> {
         if (port < 0 || port > HIGHEST_PORT) {
             throw new IllegalArgumentException("--port " + port + ": must be from 0 to " + HIGHEST_PORT);
         }
-        try (PageProxy proxy = new PageProxy(cluster::credentials, port)) {
+        // Read once: the open page must not get another user's rights from a later kubectl config use-context.
+        var found = cluster.search(new LayoutOptions().layout()).find();
+        try (PageProxy proxy = new PageProxy(found::credentials, port)) {
             checkAccess(proxy.credentials());
-            String namespace = cluster.namespace(null);
+            String namespace = found.context().namespace();
             URI link = proxy.link(namespace.equals("default") ? "" : namespace);
             System.out.println("The web page of " + proxy.credentials().server() + ", until Ctrl-C:");
             System.out.println("  " + link);
-            System.out.println("The link logs in one browser, with your rights.");
+            System.out.println("The link logs in one browser, with your rights. If no page opens, open it yourself.");
             Optional<String> browser = DesktopBrowser.program(System.getProperty("os.name"), System.getenv());
             if (!noBrowser && browser.isPresent()) {
                 try {

@@ -33,6 +33,9 @@ public final class PageProxy implements AutoCloseable {
     /** More than the cluster accepts, so that the user gets its message. */
     private static final int MOST_BODY_BYTES = 16 * 1024 * 1024;
 
+    /** Every user of the machine can connect, and each head takes memory. Browsers open at most 255 WebSockets. */
+    private static final int MOST_CONNECTIONS = 300;
+
     private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]+ /[!-~]* HTTP/1\\.1");
     /** They need no login. No such path can lead out of the page's folder. */
     private static final Pattern PAGE_FILE = Pattern.compile("GET /ui(/([\\w-][\\w.-]*\\.[a-z]+)?)?");
@@ -40,7 +43,7 @@ public final class PageProxy implements AutoCloseable {
     private static final String POLICY = "default-src 'none'; script-src 'self'; connect-src 'self'; base-uri 'none';"
             + " form-action 'none'; frame-ancestors 'none'";
 
-    /** Reads the kubeconfig: at the start, and whenever the cluster refuses its credentials. */
+    /** Asked at the start, and whenever the cluster refuses its credentials. */
     public interface CredentialSource {
         Credentials read() throws IOException;
     }
@@ -82,6 +85,10 @@ public final class PageProxy implements AutoCloseable {
         try {
             while (true) {
                 Socket browser = server.accept();
+                if (connections.size() >= MOST_CONNECTIONS) {
+                    browser.close();
+                    continue;
+                }
                 connections.add(browser);
                 Thread.startVirtualThread(() -> converse(browser));
             }

@@ -247,6 +247,7 @@ public final class Browser implements AutoCloseable {
         children.forEach(ProcessHandle::destroyForcibly);
         process.onExit().join();
         await("no child writes to the profile any more")
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(DirectoryNotEmptyException.class)
                 .untilAsserted(() -> FileTrees.delete(profile));
     }
