@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.cli.client.Credentials;
+import dev.troupe.cli.undo.UndoCall;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +63,23 @@ class ITUndo {
 
     private static String image(String namespace) throws IOException {
         return field("Deployment", namespace, "web", "/spec/template/spec/containers/0/image");
+    }
+
+    @Test
+    void theWebPageGetsOnlyThePlanWrittenThatItHasShown() throws IOException {
+        admin.namespace("page");
+        admin.apply("test", WEB.formatted("page", "web:1"));
+        ObjectNode call = Json.object().put("object", "deploy/web").put("namespace", "page");
+        call.put("to", Long.toString(cluster.now()));
+        alice.patch("Deployment", "page", "web", "{spec: {template: {spec: {containers: [{name: web, image: b}]}}}}");
+        Credentials user = Credentials.read(cluster.node.etc("k01").resolve("admin.conf"));
+
+        JsonNode shown = UndoCall.answer(user, call.put("confirmed", "another plan"));
+        assertThat(shown.path("written").asBoolean()).isFalse();
+        assertThat(image("page")).isEqualTo("b");
+        JsonNode done = UndoCall.answer(user, call.put("confirmed", Json.text(shown, "plan")));
+        assertThat(done.path("written").asBoolean()).isTrue();
+        assertThat(image("page")).isEqualTo("web:1");
     }
 
     @Test

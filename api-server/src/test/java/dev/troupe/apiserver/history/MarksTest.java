@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -45,6 +46,22 @@ class MarksTest {
         return marks.lines().stream()
                 .map(mark -> Json.text(mark, "type") + " at " + mark.get("revision") + " x" + mark.get("count"))
                 .toList();
+    }
+
+    @Test
+    void theRouteNeedsAPeriodAndARole() throws Exception {
+        try (ServerFixture server = new ServerFixture()) {
+            server.history.entries.add(row(5, NODE, "pods", CRASH, "{}"));
+            String path = "/troupe/marks?after=4&step=10";
+            List<String> lines = server.get(path).body().lines().toList();
+            assertThat(lines).hasSize(2).first().isEqualTo("{\"after\":4,\"upTo\":10}");
+            assertThat(lines.getLast()).contains("\"type\":\"failure\"", "\"revision\":5");
+            assertThat(server.get(path + "&namespace=other").body()).hasLineCount(1);
+            assertThat(server.get("/troupe/marks?after=4&step=0").statusCode()).isEqualTo(400);
+            assertThat(server.get("/troupe/marks?step=10").statusCode()).isEqualTo(400);
+            var asBob = server.request(path).header("Impersonate-User", "bob");
+            assertThat(server.send(asBob).statusCode()).isEqualTo(403);
+        }
     }
 
     @Test
