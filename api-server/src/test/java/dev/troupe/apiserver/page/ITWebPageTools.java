@@ -109,6 +109,7 @@ class ITWebPageTools extends PageInBrowser {
     }
 
     private void awaitYaml(String part) {
-        browser.awaitTrue(EDITOR + "?.querySelector('.cm-content')?.textContent.includes(" + Browser.quoted(part) + ")");
+        browser.awaitTrue(
+                EDITOR + "?.querySelector('.cm-content')?.textContent.includes(" + Browser.quoted(part) + ")");
     }
 }
