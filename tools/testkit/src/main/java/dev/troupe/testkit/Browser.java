@@ -35,7 +35,13 @@ public final class Browser implements AutoCloseable {
             window.faults = [];
             addEventListener('error', event => event.error && faults.push(event.error.stack));
             addEventListener('unhandledrejection', event => faults.push(String(event.reason?.stack)));
-            addEventListener('securitypolicyviolation', event => faults.push(event.violatedDirective + ' ' + event.blockedURI));
+            addEventListener('securitypolicyviolation', ({violatedDirective, blockedURI, sourceFile}) => {
+              // Chromium itself, and no script, tries to keep the style of a text that the user types over.
+              if (violatedDirective === 'style-src-attr' && !sourceFile) return;
+              faults.push([violatedDirective, blockedURI, sourceFile].join(' '));
+            });
+            // The question about unsaved text would block the next test.
+            addEventListener('beforeunload', event => event.stopImmediatePropagation());
             """;
 
     private final Path profile;
