@@ -37,6 +37,7 @@ async function drained(lists: (KubeObject[] | null)[], acceptedLosses: string[] 
       const { uid } = JSON.parse(body).deleteOptions.preconditions;
       const isBlocked = uid === "uid-db" && !evicted.includes(uid);
       evicted.push(uid);
+      if (uid === "uid-unknown") return Response.json({ message: "not found" }, { status: 404 });
       return Response.json({ message: "budget" }, { status: isBlocked ? 429 : 201 });
     }
     if (lists.length === 0) end.abort();
@@ -69,6 +70,12 @@ test("a drain waits for budgets, outlasts a lost connection, and ends when the f
       "web Gone, db Gone",
     ],
   });
+});
+
+test("a pod whose eviction is not found is gone only when the list says so", async () => {
+  const unknown = pod("unknown", "ReplicaSet");
+  expect((await drained([[unknown], [unknown]])).reports).toEqual(["unknown Waiting"]);
+  expect(await drained([[unknown], []])).toMatchObject({ isDone: true, reports: ["unknown Waiting", "unknown Gone"] });
 });
 
 test("a loss that the user has not accepted is not evicted", async () => {

@@ -42,7 +42,8 @@ async function evict(api: Api, pod: KubeObject): Promise<Eviction> {
     return { pod, state: "Stopping", why: "" };
   } catch (failure) {
     if (!(failure instanceof Refusal)) throw failure;
-    if (failure.code === 404) return { pod, state: "Gone", why: "" };
+    // The pod may be gone, or the server may know no evictions. The next list tells.
+    if (failure.code === 404) return { pod, state: "Waiting", why: failure.message };
     return { pod, state: failure.code === 429 ? "Blocked" : "Refused", why: failure.message };
   }
 }

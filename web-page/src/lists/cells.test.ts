@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Row } from "../api/follow";
 import { sample } from "../api/samples";
-import { fieldsOf, search, sort, windowOf } from "./cells";
+import { fieldsOf, search, sort } from "./cells";
 
 const columns = ["Name", "Ready", "Status", "Restarts", "Age"].map((column) => ({ name: column, type: "string" }));
 const [name, , status, restarts, age] = fieldsOf(columns, "pods");
@@ -33,11 +33,6 @@ test("ages go on in the present, and stay the server's in the past", () => {
 test("a search needs each word, in any cell", () => {
   expect(names(search(ROWS, "RUNNING 0/1"))).toBe("web-2");
   expect(names(search(ROWS, "shop/db"))).toBe("db-0");
-});
-
-test("only the rows around the view are drawn, also after the list has shrunk", () => {
-  expect(windowOf(5000, 1000, 200, 10)).toEqual([92, 128]);
-  expect(windowOf(3, 1000, 200, 10)).toEqual([0, 3]);
 });
 
 test("a pod of a lost node does not look healthy", () => {

@@ -92,11 +92,3 @@ export function sort(rows: Row[], field: Field | undefined, isDescending: boolea
   keyed.sort((a, b) => sign * (a.number - b.number || order(a.text, b.text)) || byName(a.row, b.row));
   return keyed.map(({ row }) => row);
 }
-
-/** The rows to draw, from the first to before the last: those in view and some around them. */
-export function windowOf(count: number, top: number, height: number, rowHeight: number): [number, number] {
-  const around = 8;
-  const inView = Math.ceil(height / rowHeight);
-  const first = Math.min(Math.floor(top / rowHeight), count - inView);
-  return [Math.max(0, first - around), Math.min(count, Math.max(0, first) + inView + around)];
-}

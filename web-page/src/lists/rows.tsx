@@ -4,10 +4,9 @@ import { title } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { Badge } from "../ui";
 import { useClock } from "../ui/age";
-import { type Field, windowOf } from "./cells";
+import type { Field } from "./cells";
+import { ROW_HEIGHT, useWindow } from "./use-window";
 
-/** As in lists.css. */
-const ROW_HEIGHT = 34;
 const WIDEST_CHARACTERS = 50;
 const NARROW_CHARACTERS = 24;
 
@@ -77,15 +76,15 @@ export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Pr
   const clock = useClock(1000);
   const now = useCluster().moment === null ? clock - (clock % 1000) : null;
   const box = useRef<HTMLDivElement>(null);
-  const [topRow, setTopRow] = useState(0);
   const [active, setActive] = useState(0);
   const wantsFocus = useRef(false);
   const widths = useMemo(() => widthsOf(fields, rows), [fields, rows]);
-  const [first, last] = windowOf(rows.length, topRow * ROW_HEIGHT, window.innerHeight, ROW_HEIGHT);
-  const tabStop = active >= first && active < last ? active : Math.min(topRow, last - 1);
+  const { first, last, topRow, scrollTo } = useWindow(box, rows.length);
+  const tabStop = active >= first && active < last ? active : topRow;
 
   useLayoutEffect(() => {
-    if (!wantsFocus.current) return;
+    // A row that is far away is drawn only after the box has scrolled to it.
+    if (!wantsFocus.current || tabStop !== Math.min(active, rows.length - 1)) return;
     wantsFocus.current = false;
     box.current?.querySelector<HTMLElement>('a[tabindex="0"]')?.focus();
   });
@@ -96,7 +95,7 @@ export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Pr
     event.preventDefault();
     const to = Math.max(0, Math.min(rows.length - 1, from + step));
     if (to === from) return;
-    if (to < first || to >= last) setTopRow(to);
+    if (to < first || to >= last) scrollTo(to);
     wantsFocus.current = true;
     setActive(to);
   };
@@ -104,7 +103,7 @@ export function Rows({ label, rows, fields, linked, linkOf, sorted, sortBy }: Pr
   latestMove.current = move;
   const undrawn = { "--above": `${first * ROW_HEIGHT}px`, "--below": `${(rows.length - last) * ROW_HEIGHT}px` };
   return (
-    <div class="rows" ref={box} onScroll={(event) => setTopRow(Math.floor(event.currentTarget.scrollTop / ROW_HEIGHT))}>
+    <div class={rows.length * ROW_HEIGHT > window.innerHeight ? "rows long" : "rows"} ref={box}>
       <table aria-label={label} aria-rowcount={rows.length + 1} style={{ minWidth: `${widths.reduce((a, b) => a + b, 0)}px` }}>
         <thead>
           <tr aria-rowindex={1}>

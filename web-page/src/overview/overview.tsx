@@ -16,6 +16,7 @@ import { Icon } from "../ui/icon";
 import { Boundary } from "../ui/lazy";
 import { ControlPlane, silentMembers, useMembers } from "./members";
 import { Nodes } from "./nodes";
+import { unservedServices } from "./services";
 import { TroubleList } from "./trouble-list";
 import { troubles } from "./troubles";
 
@@ -23,6 +24,8 @@ function useKind(key: string, fieldSelector?: string): List {
   const { kinds, namespace } = useCluster();
   return useList(kindByKey(kinds, key), { namespace, fieldSelector });
 }
+
+const isRead = ({ loaded, forbidden, problem }: List) => loaded && !forbidden && problem === "";
 
 const WORDS: [Tone, string][] = [
   ["bad", "failing"],
@@ -75,10 +78,22 @@ export function Overview() {
   const jobs = useKind("jobs.batch");
   const claims = useKind("persistentvolumeclaims");
   const volumes = useKind("persistentvolumes");
+  const services = useKind("services");
+  const slices = useKind("endpointslices.discovery.k8s.io");
   const warnings = useKind("events", "type=Warning");
   const { members, problem: membersProblem } = useMembers();
   const others = [nodes, deployments, statefulSets, daemonSets, jobs, claims, volumes];
-  const lists = [pods, ...others];
+  const lists = [pods, services, slices, ...others];
+  const unserved = unservedServices(
+    {
+      services: isRead(slices) && lists.every(({ loaded }) => loaded) ? services.objects : [],
+      slices: slices.objects,
+      pods: isRead(pods) ? pods.objects : null,
+      workloads: [...deployments.objects, ...statefulSets.objects],
+    },
+    now,
+  );
+  const notes = unserved.filter(({ tone }) => tone !== "bad");
   const found = silentMembers(members).concat(
     troubles(
       pods.objects,
@@ -86,7 +101,9 @@ export function Overview() {
       warnings.objects,
       now,
     ),
+    unserved.filter(({ tone }) => tone === "bad"),
   );
+  found.sort((a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"));
   const problems = [...new Set(lists.map(({ problem }) => problem)), membersProblem].filter(Boolean);
 
   const verdict = (): [Tone, string] => {
@@ -119,6 +136,11 @@ export function Overview() {
           {found.length > 0 && (
             <Card title={moment ? "What was wrong" : "What is wrong"}>
               <TroubleList troubles={found} />
+            </Card>
+          )}
+          {notes.length > 0 && (
+            <Card title="Services without pods">
+              <TroubleList troubles={notes} />
             </Card>
           )}
           {canRead("/troupe/events") && (

@@ -12,7 +12,14 @@ export interface Trouble extends Status {
 /** What starts or ends is no trouble for this long. */
 const GRACE_MILLIS = 30_000;
 
-const referenceTo = ({ apiVersion, kind, metadata: { namespace, name } }: KubeObject) => ({ apiVersion, kind, namespace, name });
+export const isRecent = (time: string | undefined, now: number) => now - Date.parse(time ?? "") < GRACE_MILLIS;
+
+export const referenceTo = ({ apiVersion, kind, metadata: { namespace, name } }: KubeObject) => ({
+  apiVersion,
+  kind,
+  namespace,
+  name,
+});
 
 export const keyOf = ({ kind, namespace = "", name }: Reference) => `${kind}/${namespace}/${name}`;
 
@@ -43,7 +50,7 @@ const rank = ({ tone, subject }: Trouble) => (tone === "bad" ? 0 : 2) + (subject
  */
 export function troubles(pods: KubeObject[], others: KubeObject[], warnings: KubeObject[], now: number): Trouble[] {
   const warned = lastWarnings(warnings);
-  const isOld = ({ since }: Status) => !(now - Date.parse(since ?? "") < GRACE_MILLIS);
+  const isOld = ({ since }: Status) => !isRecent(since, now);
   const isUnwell = (status: Status) => status.tone === "bad" || (status.tone === "busy" && isOld(status));
   const found = new Map<string, Trouble>();
   const known = new Map<string, Status>();

@@ -94,8 +94,37 @@ class ITWebPage extends PageInBrowser {
         awaitFocus("pod-4999");
         assertThat(browser.evaluate("document.querySelectorAll('tr').length").asInt())
                 .isLessThan(100);
+        awaitFocusInSight();
+        browser.press(KeyName.Home);
+        awaitFocus("pod-0000");
+        awaitFocusInSight();
+        browser.press(KeyName.End);
+        awaitFocus("pod-4999");
         browser.fill("[aria-label=Search]", "pod-2345");
         awaitRows("pod-2345");
+        browser.fill("[aria-label=Search]", "pod-");
+        browser.awaitText("pod-0015");
+    }
+
+    /** Neither outside of the box nor under the heading. */
+    private void awaitFocusInSight() {
+        browser.awaitTrue("""
+                (({x, y, height}) => document.elementFromPoint(x + 1, y + height / 2) === document.activeElement)(
+                  document.activeElement.getBoundingClientRect())""");
+    }
+
+    @Test
+    void theOverviewNotesAServiceWithoutPods() {
+        ObjectNode service = Json.object().put("apiVersion", "v1").put("kind", "Service");
+        service.putObject("metadata").put("name", "web").put("namespace", "default");
+        service.withObject("/spec/selector").put("app", "wep");
+        server.cluster.edit(
+                server.cluster.create(service).key(),
+                tree -> tree.withObject("/metadata").put("creationTimestamp", "2020-01-01T00:00:00Z"));
+        open("#/");
+        browser.awaitText("No active pod has the labels app=wep.");
+        browser.awaitText("Nothing is wrong");
+        checkView();
     }
 
     /** Tab goes to a list, arrows go through it, and a dialog gives the focus back. */

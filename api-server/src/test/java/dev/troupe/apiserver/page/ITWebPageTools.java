@@ -3,25 +3,72 @@ package dev.troupe.apiserver.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Kinds;
+import dev.troupe.apiserver.EntityRules;
 import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.authentication.AccountTokens;
+import dev.troupe.authentication.BootstrapTokens;
+import dev.troupe.authentication.Tokens;
 import dev.troupe.protocol.metrics.ContainerUsage;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.pod.Disruption;
+import dev.troupe.serviceaccount.ServiceAccountTokens;
 import dev.troupe.testkit.Browser;
 import dev.troupe.testkit.Browser.KeyName;
 import dev.troupe.testkit.Builders;
+import dev.troupe.testkit.InMemoryCluster;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The web page's new objects, completion and charts, in a real browser. */
+/** The web page's drain, new objects, completion and charts, in a real browser. */
 class ITWebPageTools extends PageInBrowser {
     private static final String PODS = "/api/v1/namespaces/default/pods/";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps/";
     private static final String EDITOR = "document.querySelector('.yaml-field')?.shadowRoot";
+
+    @Test
+    void aDrainAsksBeforeLossesAndWaitsForBudgets() throws Exception {
+        useEvictions();
+        String budgets = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
+        server.cluster.create(Builders.node(ServerFixture.NODE));
+        for (String name : List.of("free", "guarded")) {
+            ObjectNode pod = pod(name);
+            pod.withObject("/spec").put("terminationGracePeriodSeconds", 0);
+            server.cluster.create(pod);
+        }
+        create(budgets, """
+                {"metadata": {"name": "guard"},
+                 "spec": {"minAvailable": 1, "selector": {"matchLabels": {"app": "guarded"}}}}""");
+        open("#/k/nodes/-/" + ServerFixture.NODE);
+        browser.click("Drain");
+        browser.awaitText("default/guarded nothing will replace it");
+        browser.awaitTrue("document.querySelector('dialog [type=submit]').ariaDisabled === 'true'");
+        checkView();
+
+        browser.evaluate("document.querySelector('dialog [type=checkbox]').click()");
+        browser.click("Drain");
+        browser.awaitText("Blocked default/guarded");
+        browser.awaitText("1 of 2 pods are gone.");
+        checkView();
+        assertThat(server.json("/api/v1/nodes/" + ServerFixture.NODE)
+                        .at("/spec/unschedulable")
+                        .asBoolean())
+                .isTrue();
+        assertThat(server.get(PODS + "free").statusCode()).isEqualTo(404);
+        assertThat(server.get(PODS + "guarded").statusCode()).isEqualTo(200);
+
+        server.delete(budgets + "/guard");
+        browser.awaitText("is drained");
+        assertThat(server.get(PODS + "guarded").statusCode()).isEqualTo(404);
+    }
 
     @Test
     void afterARefusalOnlyTheRestIsCreated() throws Exception {
@@ -91,6 +138,19 @@ class ITWebPageTools extends PageInBrowser {
         browser.awaitText("Now 5 MiB Lowest 5 MiB Highest 5 MiB Requested none Limit 64 MiB");
         browser.awaitTrue("document.querySelectorAll('.chart-plot canvas').length === 2");
         checkView();
+    }
+
+    /** The usual server's simple rules know no evictions. The entity of a budget is not here, so this refuses for it. */
+    private void useEvictions() throws Exception {
+        InstantSource clock = InstantSource.system();
+        Kinds kinds = Kinds.builtIn();
+        InMemoryCluster cluster = new InMemoryCluster(clock, new EntityRules(clock, kinds));
+        cluster.refuse(request -> request instanceof WriteRequest.Update update
+                        && update.subresource().equals(Disruption.SUBRESOURCE)
+                ? Disruption.refusal("The budget needs its only pod.")
+                : null);
+        server.close();
+        server = new ServerFixture(clock, settings -> settings, kinds, Tokens.of(Map.of()), cluster);
     }
 
     private void create(String path, String json) throws Exception {
