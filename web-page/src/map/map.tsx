@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { kindByKey } from "../api/discovery";
-import type { KubeObject } from "../api/objects";
+import { condition, type KubeObject } from "../api/objects";
 import { statusOf } from "../api/status";
 import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
@@ -8,7 +8,7 @@ import { go, objectHref, useRoute } from "../shell/route";
 import { timeText } from "../time/scale";
 import { Badge, Card, Empty, Problem } from "../ui";
 import { NodePods } from "./node-pods";
-import { byNode, type Dot, dotOf } from "./placement";
+import { byNode, type Dot, dotOf, doubted } from "./placement";
 import { useMoves } from "./use-moves";
 import "./map.css";
 
@@ -25,7 +25,8 @@ export default function NodeMap() {
   const search = useRoute().query.q ?? "";
   const nodes = useList(kindByKey(kinds, "nodes"));
   const pods = useList(kindByKey(kinds, "pods"), { namespace });
-  const dots = useMemo(() => pods.objects.map(dotOf), [pods.objects]);
+  const silent = nodes.objects.filter((node) => condition(node, "Ready")?.status !== "True").map(({ metadata }) => metadata.name);
+  const dots = useMemo(() => pods.objects.map((pod) => doubted(dotOf(pod), silent)), [pods.objects, silent.join()]);
   const element = useRef<HTMLDivElement>(null);
   const moves = useMoves(element, pods.loaded ? dots : null, moment);
   const shown = useMemo(() => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Dot, dotOf, movesBetween } from "./placement";
+import { type Dot, dotOf, doubted, movesBetween } from "./placement";
 
 function dot(name: string, node: string, more: Partial<Dot> = {}): Dot {
   return {
@@ -36,4 +36,10 @@ test("a pod of a lost node has left it, although it is not deleted", () => {
   const status = { phase: "Running", conditions: [{ type: "Ready", status: "False", reason: "NodeNotReady" }] };
   const pod = { kind: "Pod", metadata: { name: "a", uid: "a", resourceVersion: "1" }, status };
   expect(dotOf(pod)).toMatchObject({ isLeaving: true, tone: "bad", status: "Running, its node is lost" });
+});
+
+test("a ready pod does not look healthy on a node that is not ready", () => {
+  expect(doubted(dot("a", "one"), ["one"])).toMatchObject({ tone: "busy", status: "Running, its node is not ready" });
+  expect(doubted(dot("a", "two"), ["one"]).tone).toBe("good");
+  expect(doubted(dot("a", "one", { tone: "bad" }), ["one"]).tone).toBe("bad");
 });

@@ -45,6 +45,13 @@ export function dotOf(pod: KubeObject): Dot {
   return dot;
 }
 
+/** The cluster waits up to a minute for a node's agent, and calls its pods ready meanwhile. */
+export function doubted(dot: Dot, silentNodes: string[]): Dot {
+  return dot.tone === "good" && silentNodes.includes(dot.node)
+    ? { ...dot, tone: "busy", status: `${dot.status}, its node is not ready` }
+    : dot;
+}
+
 const order = (a: string, b: string) => (a < b ? -1 : Number(a > b));
 
 /** The pods of each node, by namespace and name. */
