@@ -133,7 +133,7 @@ class NodeAgentVolumesTest {
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(5),
                 () -> agent.container("web").path("restartCount").asInt() == 1);
-        assertThat(agent.runs("main")).isTrue();
+        await("the new container is counted before it starts").until(() -> agent.runs("main"));
     }
 
     @Test
