@@ -49,7 +49,7 @@ final class ContainerdConfig {
           stream_server_address = "127.0.0.1"
           stream_server_port = "0"
           tolerate_missing_hugetlb_controller = true
-
+        %s
           [plugins."io.containerd.grpc.v1.cri".cni]
             %s
             conf_dir = %s
@@ -85,6 +85,7 @@ final class ContainerdConfig {
                 quoted(settings.socket() + ".ttrpc"),
                 quoted(settings.pauseImage()),
                 settings.restrictOomScoreAdj(),
+                cdi(version),
                 plugins(quoted(settings.cniPlugins()), version),
                 quoted(settings.cniConfig()),
                 quoted(settings.registries()),
@@ -94,10 +95,19 @@ final class ContainerdConfig {
 
     /** containerd 2.1 has a new name for the folder of CNI plugins, and refuses a file with both. */
     private static String plugins(String folder, String version) {
+        return isAtLeast(version, "2.1") ? "bin_dirs = [" + folder + "]" : "bin_dir = " + folder;
+    }
+
+    /** CDI came with containerd 1.7, and is on by default since 2.0. Both read /etc/cdi and /var/run/cdi. */
+    private static String cdi(String version) {
+        return isAtLeast(version, "1.7") && !isAtLeast(version, "2.0") ? "  enable_cdi = true\n" : "";
+    }
+
+    private static boolean isAtLeast(String version, String majorAndMinor) {
         Matcher number = VERSION.matcher(version);
-        boolean newer = number.find()
-                && Runtime.Version.parse(number.group(1) + ".1").compareTo(Runtime.Version.parse("2.1")) >= 0;
-        return newer ? "bin_dirs = [" + folder + "]" : "bin_dir = " + folder;
+        return number.find()
+                && Runtime.Version.parse(number.group(1) + ".1").compareTo(Runtime.Version.parse(majorAndMinor + ".1"))
+                        >= 0;
     }
 
     private static String quoted(Object value) {

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,22 @@ final class FromCri {
     static RuntimeStatus status(StatusResponse response) {
         dev.troupe.node.adapter.cri.RuntimeStatus status = response.getStatus();
         return new RuntimeStatus(
-                condition(status, "RuntimeReady"), condition(status, "NetworkReady"), CriFields.features(response));
+                condition(status, "RuntimeReady"), condition(status, "NetworkReady"), features(response));
+    }
+
+    /** The features that the runtime reports; none if it reports nothing. */
+    static RuntimeStatus.Features features(StatusResponse response) {
+        List<RuntimeStatus.Handler> handlers = response.getRuntimeHandlersList().stream()
+                .map(handler -> new RuntimeStatus.Handler(
+                        handler.getName(),
+                        handler.getFeatures().getRecursiveReadOnlyMounts(),
+                        handler.getFeatures().getUserNamespaces()))
+                .sorted(Comparator.comparing(RuntimeStatus.Handler::name)) // containerd lists them in any order
+                .toList();
+        return new RuntimeStatus.Features(
+                handlers.stream().anyMatch(handler -> handler.name().isEmpty() && handler.recursiveReadOnly()),
+                response.getFeatures().getSupplementalGroupsPolicy(),
+                handlers);
     }
 
     static SandboxStatus sandboxStatus(dev.troupe.node.adapter.cri.PodSandboxStatus status) {

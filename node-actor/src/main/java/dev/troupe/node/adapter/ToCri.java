@@ -1,9 +1,11 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.node.adapter.cri.CDIDevice;
 import dev.troupe.node.adapter.cri.Capability;
 import dev.troupe.node.adapter.cri.ContainerMetadata;
 import dev.troupe.node.adapter.cri.DNSConfig;
 import dev.troupe.node.adapter.cri.HugepageLimit;
+import dev.troupe.node.adapter.cri.IDMapping;
 import dev.troupe.node.adapter.cri.ImageSpec;
 import dev.troupe.node.adapter.cri.Int64Value;
 import dev.troupe.node.adapter.cri.KeyValue;
@@ -18,10 +20,12 @@ import dev.troupe.node.adapter.cri.NamespaceOption;
 import dev.troupe.node.adapter.cri.PodSandboxConfig;
 import dev.troupe.node.adapter.cri.PodSandboxMetadata;
 import dev.troupe.node.adapter.cri.Protocol;
+import dev.troupe.node.adapter.cri.UserNamespace;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ContainerSecurity;
 import dev.troupe.node.port.Device;
 import dev.troupe.node.port.DnsConfig;
+import dev.troupe.node.port.IdMappings;
 import dev.troupe.node.port.LinuxResources;
 import dev.troupe.node.port.Mount;
 import dev.troupe.node.port.NamespaceModes;
@@ -32,6 +36,7 @@ import dev.troupe.node.port.RegistryAuth;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.port.SandboxSecurity;
 import dev.troupe.node.port.SecurityProfile;
+import java.util.List;
 
 /** Turns the port's records into CRI's messages. */
 final class ToCri {
@@ -97,6 +102,8 @@ final class ToCri {
                     .setHostPath(device.hostPath())
                     .setPermissions(device.permissions()));
         }
+        config.cdiDevices()
+                .forEach(name -> result.addCDIDevices(CDIDevice.newBuilder().setName(name)));
         return result.build();
     }
 
@@ -184,12 +191,28 @@ final class ToCri {
     }
 
     private static NamespaceOption namespaces(NamespaceModes modes) {
-        return NamespaceOption.newBuilder()
+        NamespaceOption.Builder result = NamespaceOption.newBuilder()
                 .setNetwork(mode(modes.network()))
                 .setPid(mode(modes.pid()))
                 .setIpc(mode(modes.ipc()))
-                .setTargetId(modes.targetContainerId())
-                .build();
+                .setTargetId(modes.targetContainerId());
+        if (!modes.userNamespace().isEmpty()) {
+            result.setUsernsOptions(UserNamespace.newBuilder()
+                    .setMode(NamespaceMode.POD)
+                    .addAllUids(ranges(modes.userNamespace().uids()))
+                    .addAllGids(ranges(modes.userNamespace().gids())));
+        }
+        return result.build();
+    }
+
+    private static List<IDMapping> ranges(List<IdMappings.Range> ranges) {
+        return ranges.stream()
+                .map(range -> IDMapping.newBuilder()
+                        .setHostId((int) range.hostId())
+                        .setContainerId((int) range.containerId())
+                        .setLength((int) range.length())
+                        .build())
+                .toList();
     }
 
     private static NamespaceMode mode(NamespaceModes.Mode mode) {
@@ -220,6 +243,8 @@ final class ToCri {
                 .setHostPath(mount.hostPath().toString())
                 .setReadonly(mount.readonly())
                 .setSelinuxRelabel(mount.relabel())
+                .addAllUidMappings(ranges(mount.idMappings().uids()))
+                .addAllGidMappings(ranges(mount.idMappings().gids()))
                 .setPropagation(
                         switch (mount.propagation()) {
                             case PRIVATE -> MountPropagation.PROPAGATION_PRIVATE;

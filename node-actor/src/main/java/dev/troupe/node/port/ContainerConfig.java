@@ -11,6 +11,7 @@ import java.util.Map;
  * @param image as the pod names it, kept for {@link ContainerStatus#image}
  * @param imageRef the image to run: the reference that pulling or inspecting it returned
  * @param logPath relative to {@link SandboxConfig#logDirectory}; empty for no log
+ * @param cdiDevices names in the Container Device Interface, as {@code nvidia.com/gpu=0}; see {@link RuntimeVersion#hasCdi}
  */
 public record ContainerConfig(
         String name,
@@ -24,13 +25,45 @@ public record ContainerConfig(
         Map<String, String> annotations,
         String logPath,
         LinuxResources resources,
-        ContainerSecurity security) {
+        ContainerSecurity security,
+        List<String> cdiDevices) {
 
     public ContainerConfig {
         mounts = List.copyOf(mounts);
         devices = List.copyOf(devices);
         labels = Map.copyOf(labels);
         annotations = Map.copyOf(annotations);
+        cdiDevices = List.copyOf(cdiDevices);
+    }
+
+    /** A container without CDI devices. */
+    public ContainerConfig(
+            String name,
+            int attempt,
+            String image,
+            String imageRef,
+            ProcessSpec process,
+            List<Mount> mounts,
+            List<Device> devices,
+            Map<String, String> labels,
+            Map<String, String> annotations,
+            String logPath,
+            LinuxResources resources,
+            ContainerSecurity security) {
+        this(
+                name,
+                attempt,
+                image,
+                imageRef,
+                process,
+                mounts,
+                devices,
+                labels,
+                annotations,
+                logPath,
+                resources,
+                security,
+                List.of());
     }
 
     /** The same container with other mounts. */
@@ -47,6 +80,115 @@ public record ContainerConfig(
                 annotations,
                 logPath,
                 resources,
-                security);
+                security,
+                cdiDevices);
+    }
+
+    /** The same container with other CDI devices. */
+    public ContainerConfig withCdiDevices(List<String> others) {
+        return new ContainerConfig(
+                name,
+                attempt,
+                image,
+                imageRef,
+                process,
+                mounts,
+                devices,
+                labels,
+                annotations,
+                logPath,
+                resources,
+                security,
+                others);
+    }
+
+    /** The same container with other device files. */
+    public ContainerConfig withDevices(List<Device> others) {
+        return new ContainerConfig(
+                name,
+                attempt,
+                image,
+                imageRef,
+                process,
+                mounts,
+                others,
+                labels,
+                annotations,
+                logPath,
+                resources,
+                security,
+                cdiDevices);
+    }
+
+    /** The same container with another process. */
+    public ContainerConfig withProcess(ProcessSpec other) {
+        return new ContainerConfig(
+                name,
+                attempt,
+                image,
+                imageRef,
+                other,
+                mounts,
+                devices,
+                labels,
+                annotations,
+                logPath,
+                resources,
+                security,
+                cdiDevices);
+    }
+
+    /** The same container with other annotations. */
+    public ContainerConfig withAnnotations(Map<String, String> others) {
+        return new ContainerConfig(
+                name,
+                attempt,
+                image,
+                imageRef,
+                process,
+                mounts,
+                devices,
+                labels,
+                others,
+                logPath,
+                resources,
+                security,
+                cdiDevices);
+    }
+
+    /** The same container with other limits. */
+    public ContainerConfig withResources(LinuxResources other) {
+        return new ContainerConfig(
+                name,
+                attempt,
+                image,
+                imageRef,
+                process,
+                mounts,
+                devices,
+                labels,
+                annotations,
+                logPath,
+                other,
+                security,
+                cdiDevices);
+    }
+
+    /** The same container with other security settings. */
+    public ContainerConfig withSecurity(ContainerSecurity other) {
+        return new ContainerConfig(
+                name,
+                attempt,
+                image,
+                imageRef,
+                process,
+                mounts,
+                devices,
+                labels,
+                annotations,
+                logPath,
+                resources,
+                other,
+                cdiDevices);
     }
 }

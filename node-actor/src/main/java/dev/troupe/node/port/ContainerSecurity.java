@@ -84,4 +84,24 @@ public record ContainerSecurity(
                 false,
                 null);
     }
+
+    /** The same settings in other namespaces. */
+    public ContainerSecurity withNamespaces(NamespaceModes other) {
+        return new ContainerSecurity(
+                other,
+                runAsUser,
+                runAsUsername,
+                runAsGroup,
+                supplementalGroups,
+                privileged,
+                readonlyRootFileSystem,
+                noNewPrivileges,
+                capabilities,
+                seccomp,
+                apparmor,
+                maskedPaths,
+                readonlyPaths,
+                strictGroups,
+                seLinux);
+    }
 }

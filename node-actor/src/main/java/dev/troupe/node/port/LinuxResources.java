@@ -44,4 +44,32 @@ public record LinuxResources(
         return new LinuxResources(
                 cpuShares, cpuQuotaMicros, cpuPeriodMicros, memoryLimitBytes, oomScoreAdj, "", "", Map.of(), Map.of());
     }
+
+    /** The same limits on other CPUs, as {@code 0-3,5}. In an update, empty leaves the CPUs as they are. */
+    public LinuxResources withCpusetCpus(String other) {
+        return new LinuxResources(
+                cpuShares,
+                cpuQuotaMicros,
+                cpuPeriodMicros,
+                memoryLimitBytes,
+                oomScoreAdj,
+                other,
+                cpusetMems,
+                hugepageLimitBytes,
+                unified);
+    }
+
+    /** The same limits with other limits of huge pages: bytes by page size, as {@code 2MB}. */
+    public LinuxResources withHugepageLimits(Map<String, Long> others) {
+        return new LinuxResources(
+                cpuShares,
+                cpuQuotaMicros,
+                cpuPeriodMicros,
+                memoryLimitBytes,
+                oomScoreAdj,
+                cpusetCpus,
+                cpusetMems,
+                others,
+                unified);
+    }
 }

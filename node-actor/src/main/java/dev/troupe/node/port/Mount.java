@@ -7,6 +7,7 @@ import java.nio.file.Path;
  *
  * @param recursiveReadOnly whether the mounts below it are read-only too; needs {@code readonly}
  * @param relabel whether SELinux must give the container access to it
+ * @param idMappings those of the pod's user namespace, so that its users own the files as the host's users of the same ids do
  */
 public record Mount(
         String containerPath,
@@ -14,7 +15,19 @@ public record Mount(
         boolean readonly,
         boolean recursiveReadOnly,
         boolean relabel,
-        Propagation propagation) {
+        Propagation propagation,
+        IdMappings idMappings) {
+
+    /** A mount with the host's ids. */
+    public Mount(
+            String containerPath,
+            Path hostPath,
+            boolean readonly,
+            boolean recursiveReadOnly,
+            boolean relabel,
+            Propagation propagation) {
+        this(containerPath, hostPath, readonly, recursiveReadOnly, relabel, propagation, IdMappings.NONE);
+    }
 
     /** Whether mounts made later on one side appear on the other. */
     public enum Propagation {
@@ -26,7 +39,12 @@ public record Mount(
 
     /** The same mount of another file or folder. */
     public Mount of(Path other) {
-        return new Mount(containerPath, other, readonly, recursiveReadOnly, relabel, propagation);
+        return new Mount(containerPath, other, readonly, recursiveReadOnly, relabel, propagation, idMappings);
+    }
+
+    /** The same mount for a container in a user namespace. */
+    public Mount withIdMappings(IdMappings other) {
+        return new Mount(containerPath, hostPath, readonly, recursiveReadOnly, relabel, propagation, other);
     }
 
     public static Mount readWrite(Path hostPath, String containerPath) {

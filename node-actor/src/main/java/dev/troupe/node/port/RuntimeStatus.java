@@ -1,5 +1,8 @@
 package dev.troupe.node.port;
 
+import java.util.List;
+import java.util.Optional;
+
 /** Whether the runtime can run containers, whether it can connect pods to the network, and its optional features. */
 public record RuntimeStatus(Condition runtime, Condition network, Features features) {
 
@@ -11,8 +14,33 @@ public record RuntimeStatus(Condition runtime, Condition network, Features featu
     /**
      * @param recursiveReadOnly whether it can make the mounts below a read-only mount read-only too
      * @param strictGroups whether it can exclude the groups that an image gives its user
+     * @param handlers empty if the runtime is too old to report them
      */
-    public record Features(boolean recursiveReadOnly, boolean strictGroups) {}
+    public record Features(boolean recursiveReadOnly, boolean strictGroups, List<Handler> handlers) {
+
+        public Features {
+            handlers = List.copyOf(handlers);
+        }
+
+        /** Those of a runtime that reports no handlers. */
+        public Features(boolean recursiveReadOnly, boolean strictGroups) {
+            this(recursiveReadOnly, strictGroups, List.of());
+        }
+
+        /** @param name that of a RuntimeClass's handler; empty for the default one */
+        public Optional<Handler> handler(String name) {
+            return handlers.stream()
+                    .filter(handler -> handler.name().equals(name))
+                    .findFirst();
+        }
+    }
+
+    /**
+     * One way in which the runtime can run pods.
+     *
+     * @param name empty for the default one, which the runtime usually reports under its name too
+     */
+    public record Handler(String name, boolean recursiveReadOnly, boolean userNamespaces) {}
 
     /**
      * @param reason one CamelCase word; empty when ready

@@ -11,4 +11,9 @@ public record RuntimeVersion(String name, String version, String apiVersion) {
     public String forNodeInfo() {
         return name + "://" + version;
     }
+
+    /** Whether it gives containers their CDI devices. containerd before 1.7 ignores them. */
+    public boolean hasCdi() {
+        return !(name.equals("containerd") && version.matches("v?1\\.[0-6]\\..*"));
+    }
 }

@@ -81,4 +81,38 @@ public record SandboxConfig(
                 security,
                 handler);
     }
+
+    /** The same sandbox with other security settings. */
+    public SandboxConfig withSecurity(SandboxSecurity other) {
+        return new SandboxConfig(
+                identity,
+                hostname,
+                logDirectory,
+                dns,
+                portMappings,
+                labels,
+                annotations,
+                cgroupParent,
+                sysctls,
+                resources,
+                other,
+                runtimeHandler);
+    }
+
+    /** The same sandbox below another control group. */
+    public SandboxConfig withCgroupParent(String other) {
+        return new SandboxConfig(
+                identity,
+                hostname,
+                logDirectory,
+                dns,
+                portMappings,
+                labels,
+                annotations,
+                other,
+                sysctls,
+                resources,
+                security,
+                runtimeHandler);
+    }
 }

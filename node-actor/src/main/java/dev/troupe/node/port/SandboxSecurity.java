@@ -40,4 +40,18 @@ public record SandboxSecurity(
                 false,
                 null);
     }
+
+    /** The same settings in other namespaces. */
+    public SandboxSecurity withNamespaces(NamespaceModes other) {
+        return new SandboxSecurity(
+                other,
+                runAsUser,
+                runAsGroup,
+                supplementalGroups,
+                readonlyRootFileSystem,
+                privileged,
+                seccomp,
+                strictGroups,
+                seLinux);
+    }
 }

@@ -48,6 +48,15 @@ class ContainerdConfigTest {
                 .containsOnlyOnce("bin_dir");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.6.20, false", "1.7.24, true", "v2.0.5, false"})
+    void enablesCdiWhereItIsOffByDefault(String version, boolean written) {
+        String toml = ContainerdConfig.toml(settings(DIRECTORY), CRUN, "containerd containerd.io " + version);
+
+        assertThat(toml)
+                .contains("hugetlb_controller = true\n" + (written ? "  enable_cdi = true\n" : "") + "\n  [plugins");
+    }
+
     @Test
     void keepsTheOldLinuxRuntimePluginWithoutWhichCriDoesNotLoad() {
         assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN, ""))

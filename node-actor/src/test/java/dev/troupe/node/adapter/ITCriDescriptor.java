@@ -30,6 +30,12 @@ import org.junit.jupiter.api.Test;
 class ITCriDescriptor {
     private static final int LONGEST_DESCRIPTOR_BYTES = 200_000;
 
+    /** The declarations that containerd 1.6 does not have; they are compared only with a version that has them. */
+    private static final String LATER =
+            "runtime\\.v1\\.(RuntimeHandler|RuntimeFeatures|RuntimeConfigRe|LinuxRuntimeConfiguration"
+                    + "|CgroupDriver|UserNamespace|IDMapping|CDIDevice|RuntimeService/RuntimeConfig|Mount\\..idMappings"
+                    + "|StatusResponse\\.(runtime_handlers|features)|NamespaceOption\\.userns_options|ContainerConfig\\.CDI_devices).*";
+
     @Test
     void everyMessageFieldEnumAndMethodIsContainerds() throws IOException {
         Map<String, String> theirs = new HashMap<>();
@@ -43,7 +49,9 @@ class ITCriDescriptor {
             Map<String, String> declared = new HashMap<>();
             declarations(ours.toProto(), declared);
             for (String name : new TreeSet<>(declared.keySet())) {
-                assertThat(theirs).as(name).containsEntry(name, declared.get(name));
+                if (theirs.containsKey(name) || !name.matches(LATER)) {
+                    assertThat(theirs).as(name).containsEntry(name, declared.get(name));
+                }
             }
         }
     }
