@@ -176,7 +176,7 @@ roles:
       - read storage.k8s.io csidrivers
       - read node.k8s.io runtimeclasses
       - get resource.k8s.io resourceclaims
-      - deletecollection resource.k8s.io resourceslices
+      - write resource.k8s.io resourceslices
   system:node-proxier:
     rules:
       - list,watch core services,endpoints

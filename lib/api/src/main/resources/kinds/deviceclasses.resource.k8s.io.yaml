@@ -5,7 +5,6 @@ plural: deviceclasses
 singular: deviceclass
 namespaced: false
 schema: io.k8s.api.resource.v1.DeviceClass
-onlyStored: true
 code:
   validation: dev.troupe.api.validation.device.DeviceClassValidation
   strategy: dev.troupe.resource.plan.ResourceStrategy#COUNTED

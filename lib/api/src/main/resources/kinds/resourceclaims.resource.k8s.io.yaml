@@ -5,7 +5,6 @@ plural: resourceclaims
 singular: resourceclaim
 namespaced: true
 schema: io.k8s.api.resource.v1.ResourceClaim
-onlyStored: true
 subresources:
 - {name: status, group: resource.k8s.io, version: v1, kind: ResourceClaim, verbs: [get, patch, update]}
 fields:

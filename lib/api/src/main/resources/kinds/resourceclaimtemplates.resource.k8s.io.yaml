@@ -5,7 +5,6 @@ plural: resourceclaimtemplates
 singular: resourceclaimtemplate
 namespaced: true
 schema: io.k8s.api.resource.v1.ResourceClaimTemplate
-onlyStored: true
 code:
   defaults: dev.troupe.api.defaults.DeviceDefaults#template
   validation: dev.troupe.api.validation.device.ResourceClaimTemplateValidation

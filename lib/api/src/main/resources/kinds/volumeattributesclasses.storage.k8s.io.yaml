@@ -6,7 +6,6 @@ singular: volumeattributesclass
 shortNames: [vac]
 namespaced: false
 schema: io.k8s.api.storage.v1.VolumeAttributesClass
-onlyStored: true
 columns:
 - {name: DriverName, path: /driverName, type: string, description: The CSI driver that the class is for.}
 code:

@@ -48,6 +48,7 @@ public final class NodeRestriction implements ObjectClient {
     private final ChangeFeed feed;
     private final RbacIndex roles;
     private final NodeAddresses addresses;
+    private final NodeDeviceWrites devices;
 
     /**
      * @param feed provides the nodes of pods
@@ -57,6 +58,7 @@ public final class NodeRestriction implements ObjectClient {
     public NodeRestriction(ObjectClient objects, ChangeFeed feed, NodeJoinService admission, RbacIndex roles) {
         this.roles = roles;
         this.addresses = new NodeAddresses(feed, admission);
+        this.devices = new NodeDeviceWrites(feed);
         this.objects = objects;
         this.feed = feed;
     }
@@ -104,6 +106,7 @@ public final class NodeRestriction implements ObjectClient {
                 }
                 yield request;
             }
+            case Resources.RESOURCE_SLICES -> devices.ofSlice(node, request);
             case Resources.SERVICE_ACCOUNTS -> ofToken(node, request);
             // Questions about oneself are no objects; everything else is not a node's to write.
             default -> throw refused(request, "node \"" + node + "\" cannot write resources of this type");
@@ -222,6 +225,7 @@ public final class NodeRestriction implements ObjectClient {
                 ObjectNode body = body(node, patch);
                 checkStatusOnly(patch, node, body);
                 addresses.checkPod(node, patch.key(), body.path("status"));
+                devices.checkPodStatus(node, patch, body.path("status"));
                 Json.child(body, "metadata").put("uid", uid);
                 yield new WriteRequest.Patch(
                         patch.key(), patch.subresource(), patch.type(), Json.write(body), patch.options());
@@ -231,6 +235,7 @@ public final class NodeRestriction implements ObjectClient {
                         ownPod(node, update, "can only update pod status for pods with spec.nodeName set to itself");
                 checkMetadataKept(node, update);
                 addresses.checkPod(node, update.key(), update.object().path("status"));
+                devices.checkPodStatus(node, update, update.object().path("status"));
                 Json.child(update.object(), "metadata").put("uid", uid);
                 yield update;
             }
@@ -291,7 +296,7 @@ public final class NodeRestriction implements ObjectClient {
         };
     }
 
-    private static ObjectNode body(String node, WriteRequest.Patch patch) {
+    static ObjectNode body(String node, WriteRequest.Patch patch) {
         if (PLAIN.contains(patch.type()) && PatchBody.of(patch) instanceof ObjectNode body) {
             return body;
         }

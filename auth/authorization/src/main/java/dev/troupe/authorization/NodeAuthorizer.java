@@ -34,7 +34,7 @@ public final class NodeAuthorizer {
     private static final String LEASES = "kube-node-lease";
     private static final List<String> DRIVER_SECRETS =
             List.of("nodeStageSecretRef", "nodePublishSecretRef", "nodeExpandSecretRef");
-    private static final String NO_NAME = "No Object name found";
+    static final String NO_NAME = "No Object name found";
 
     private final ChangeFeed feed;
 
@@ -58,6 +58,8 @@ public final class NodeAuthorizer {
                 aboutReferences(node, info, query);
             case Resources.PERSISTENT_VOLUME_CLAIMS -> aboutClaims(node, info, query);
             case Resources.PERSISTENT_VOLUMES -> aboutVolumes(node, info);
+            case Resources.RESOURCE_CLAIMS -> new NodeDevices(feed).aboutClaims(node, info);
+            case Resources.RESOURCE_SLICES -> new NodeDevices(feed).aboutSlices(node, info, query);
             case Resources.LEASES -> aboutLeases(node, info);
             case Resources.CSI_NODES ->
                 allowedIf(
@@ -85,7 +87,7 @@ public final class NodeAuthorizer {
         };
     }
 
-    private static Optional<String> allowedIf(boolean allowed, String why) {
+    static Optional<String> allowedIf(boolean allowed, String why) {
         return allowed ? Optional.empty() : Optional.of(why);
     }
 
@@ -264,7 +266,7 @@ public final class NodeAuthorizer {
                 "can only access node lease with the same name as the requesting node");
     }
 
-    private static String unrelated(String node) {
+    static String unrelated(String node) {
         return "no relationship found between node '" + node + "' and this object";
     }
 

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param selectableFields field selectors in addition to {@code metadata.name} and {@code metadata.namespace}
  * @param columns the columns of {@code kubectl get} between Name and Age; empty if code prints the kind
  * @param alsoServedAs other group versions in which the same objects are served, as Events are
- * @param onlyStored whether no controller acts on the objects; clients that create one receive a warning
  * @param updatesNeedVersion whether an update must contain the resourceVersion of the object that it replaces
  * @param scale where the subresource {@code scale} finds its values
  * @param creationRank lower ones are created earlier from a file with several objects, and all before workloads; 0 if
@@ -49,7 +48,6 @@ public record KindDefinition(
         List<String> selectableFields,
         List<Column> columns,
         List<Alias> alsoServedAs,
-        boolean onlyStored,
         boolean updatesNeedVersion,
         ScalePaths scale,
         int creationRank,
@@ -98,7 +96,6 @@ public record KindDefinition(
                 selectableFields,
                 columns,
                 alsoServedAs,
-                false,
                 false,
                 ScalePaths.USUAL,
                 0,

@@ -47,6 +47,10 @@ public final class Resources {
     public static final String PRIORITY_LEVEL_CONFIGURATIONS =
             "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io";
     public static final String REPLICA_SETS = "replicasets.apps";
+    public static final String DEVICE_CLASSES = "deviceclasses.resource.k8s.io";
+    public static final String RESOURCE_CLAIMS = "resourceclaims.resource.k8s.io";
+    public static final String RESOURCE_CLAIM_TEMPLATES = "resourceclaimtemplates.resource.k8s.io";
+    public static final String RESOURCE_SLICES = "resourceslices.resource.k8s.io";
     public static final String RESOURCE_QUOTAS = "resourcequotas";
     public static final String REPLICATION_CONTROLLERS = "replicationcontrollers";
     public static final String ROLES = "roles.rbac.authorization.k8s.io";

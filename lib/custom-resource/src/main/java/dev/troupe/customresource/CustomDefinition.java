@@ -159,7 +159,6 @@ public final class CustomDefinition implements VersionFormats {
                         .toList(),
                 List.of(),
                 List.of(),
-                false,
                 true,
                 scale(version.path("subresources").path("scale")),
                 0,

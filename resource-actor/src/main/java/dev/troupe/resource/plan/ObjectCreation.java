@@ -75,7 +75,7 @@ final class ObjectCreation {
             ObjectNode object, @Nullable ObjectNode sent, List<String> aboutPatch, WriteAttempt attempt) {
         JsonNode appliedOwners = FieldOwners.of(object);
         List<String> aboutSent = ObjectWarnings.sent(kind, object);
-        List<String> warnings = Warnings.join(Warnings.join(aboutPatch, warnIfOnlyStored()), aboutSent);
+        List<String> warnings = Warnings.join(aboutPatch, aboutSent);
         warnings = Warnings.join(warnings, prepare(object, attempt));
         validate(object, attempt, aboutSent);
         Decision allocate = attempt.allocateMissing(strategy.allocationRequests(null, object));
@@ -121,12 +121,5 @@ final class ObjectCreation {
         }
         owners.track(null, sent, attempt);
         return FieldOwners.of(sent);
-    }
-
-    private List<String> warnIfOnlyStored() {
-        return kind.onlyStored()
-                ? List.of(kind.apiVersion() + " " + kind.kind()
-                        + " is only stored: nothing in this cluster acts on it yet")
-                : List.of();
     }
 }

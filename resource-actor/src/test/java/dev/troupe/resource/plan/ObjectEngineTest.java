@@ -38,18 +38,6 @@ class ObjectEngineTest {
     }
 
     @Test
-    void warnsOfKindsThatAreOnlyStored() {
-        ResourceKey key = ResourceKey.clusterScoped("deviceclasses.resource.k8s.io", "gpu");
-        ObjectNode devices = (ObjectNode) Json.read("{\"apiVersion\":\"resource.k8s.io/v1\",\"kind\":\"DeviceClass\","
-                + "\"metadata\":{\"name\":\"gpu\"},\"spec\":{}}");
-        Decision made = engine(key.resource(), ResourceStrategy.PASSIVE)
-                .decide(null, new WriteRequest.Create(key, devices, OPTIONS), NOW);
-        assertThat(((Decision.Persist) made).answer().warnings())
-                .containsExactly(
-                        "resource.k8s.io/v1 DeviceClass is only stored: nothing in this cluster acts on it yet");
-    }
-
-    @Test
     void leavesOutFieldsOfFeaturesThatAreOff() {
         ResourceKey key = ResourceKey.clusterScoped("csidrivers.storage.k8s.io", "disk.example.com");
         ObjectNode driver = (ObjectNode) Json.read("{\"apiVersion\":\"storage.k8s.io/v1\",\"kind\":\"CSIDriver\","

@@ -44,9 +44,6 @@ final class UnsupportedFields {
 
     private static List<FieldError> pod(JsonNode spec, Path path) {
         Errors errors = new Errors();
-        if (!Fields.list(spec, "resourceClaims").isEmpty()) {
-            errors.forbidden(path.child("resourceClaims"), "this cluster has no devices that pods could claim");
-        }
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
             int i = 0;
             for (JsonNode container : Fields.list(spec, list)) {

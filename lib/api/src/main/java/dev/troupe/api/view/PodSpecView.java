@@ -97,6 +97,10 @@ public final class PodSpecView {
         return ViewFields.list(tree.path("volumes"), VolumeView::new);
     }
 
+    public List<PodResourceClaimView> resourceClaims() {
+        return ViewFields.list(tree.path("resourceClaims"), PodResourceClaimView::new);
+    }
+
     public Map<String, String> nodeSelector() {
         return ViewFields.strings(tree.path("nodeSelector"));
     }

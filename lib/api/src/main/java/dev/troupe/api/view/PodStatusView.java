@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The status of a pod. */
@@ -89,6 +90,17 @@ public final class PodStatusView {
             }
         }
         return MissingNode.getInstance();
+    }
+
+    /** Which claim was made for an entry of the spec that names a template; empty until that is decided. */
+    public Optional<PodResourceClaimView> resourceClaimStatus(String name) {
+        JsonNode status = named(tree.path("resourceClaimStatuses"), name);
+        return status.isMissingNode() ? Optional.empty() : Optional.of(new PodResourceClaimView(status));
+    }
+
+    /** The claim that the scheduler has made for the pod's extended resources; empty without one. */
+    public String extendedResourceClaimName() {
+        return Json.text(tree.path("extendedResourceClaimStatus"), "resourceClaimName");
     }
 
     public ResourceRequirementsView resources() {

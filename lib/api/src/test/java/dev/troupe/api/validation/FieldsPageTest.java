@@ -35,8 +35,6 @@ class FieldsPageTest {
 
     /** A pod's spec, or a part of its container, with the field. */
     private static final Map<String, String> REFUSED = Map.ofEntries(
-            Map.entry("core.v1.PodSpec.resourceClaims", "resourceClaims: [{name: a, resourceClaimName: b}]"),
-            Map.entry("core.v1.ResourceRequirements.claims", "container: {resources: {claims: [{name: a}]}}"),
             Map.entry("core.v1.Container.restartPolicyRules", "container: {restartPolicyRules: [{action: Restart}]}"),
             Map.entry(
                     "core.v1.EnvVarSource.fileKeyRef",
@@ -60,6 +58,15 @@ class FieldsPageTest {
             Map.entry(
                     "apps.v1.RollingUpdateStatefulSetStrategy.maxUnavailable",
                     Map.entry("statefulsets.apps", "updateStrategy: {rollingUpdate: {maxUnavailable: 2}}")),
+            Map.entry(
+                    "resource.v1.Device.nodeAllocatableResourceMappings",
+                    Map.entry(
+                            "resourceslices.resource.k8s.io",
+                            "devices: [{nodeAllocatableResourceMappings: {cpu: {capacityKey: a}}}]")),
+            Map.entry("resource.v1.DeviceAttribute.bools", attribute("bools: [true]")),
+            Map.entry("resource.v1.DeviceAttribute.ints", attribute("ints: [1]")),
+            Map.entry("resource.v1.DeviceAttribute.strings", attribute("strings: [b]")),
+            Map.entry("resource.v1.DeviceAttribute.versions", attribute("versions: [1.0.0]")),
             Map.entry("coordination.v1.LeaseSpec.strategy", Map.entry("leases.coordination.k8s.io", "strategy: a")),
             Map.entry(
                     "coordination.v1.LeaseSpec.preferredHolder",
@@ -87,6 +94,10 @@ class FieldsPageTest {
     private static final Map<String, String> EXCEPTIONS = new TreeMap<>();
     private static final Set<String> ALL = new TreeSet<>();
 
+    private static Map.Entry<String, String> attribute(String value) {
+        return Map.entry("resourceslices.resource.k8s.io", "devices: [{attributes: {a: {" + value + "}}}]");
+    }
+
     @BeforeAll
     static void read() throws IOException {
         for (String line : Files.readAllLines(Path.of("..", "..", "docs", "fields.md"))) {
@@ -110,7 +121,11 @@ class FieldsPageTest {
 
     @Test
     void everyFieldIsOnThePage() {
-        assertThat(ALL).containsExactlyInAnyOrderElementsOf(fields());
+        assertThat(fields())
+                .filteredOn(field -> !ALL.contains(field))
+                .as("missing")
+                .isEmpty();
+        assertThat(fields()).containsAll(ALL);
     }
 
     @Test
@@ -166,9 +181,7 @@ class FieldsPageTest {
         Set<String> fields = new TreeSet<>();
         Deque<Schema> open = new ArrayDeque<>();
         for (KindDefinition kind : Kinds.builtIn().all()) {
-            if (!kind.onlyStored()) {
-                open.add(Objects.requireNonNull(Schemas.builtIn().find(kind.schema())));
-            }
+            open.add(Objects.requireNonNull(Schemas.builtIn().find(kind.schema())));
         }
         List<Schema> kinds = List.copyOf(open);
         Set<String> seen = new HashSet<>();

@@ -1,40 +1,13 @@
 package dev.troupe.api.validation;
 
-import static dev.troupe.api.validation.Manifests.deployment;
 import static dev.troupe.api.validation.Manifests.podWith;
-import static dev.troupe.api.validation.Manifests.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.FieldError;
-import dev.troupe.api.KindDefinition;
-import dev.troupe.api.Kinds;
-import dev.troupe.api.defaults.Defaults;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UnsupportedFieldsTest {
-    private static final KindDefinition DEPLOYMENTS = Kinds.builtIn().get("deployments.apps");
-    private static final String CLAIMS = "/spec/template/spec/resourceClaims";
-
-    private static ObjectNode defaulted(ObjectNode object) {
-        Defaults.apply(DEPLOYMENTS, object);
-        return object;
-    }
-
-    @Test
-    void objectsKeepWhatTheyHaveButGetNoMoreOfIt() {
-        ObjectNode plain = defaulted(deployment());
-        ObjectNode claiming = defaulted(with(deployment(), CLAIMS, "[{name: a, resourceClaimName: b}]"));
-        assertThat(Validation.create(DEPLOYMENTS, claiming))
-                .extracting(FieldError::field)
-                .containsExactly("spec.template.spec.resourceClaims");
-        assertThat(Validation.update(DEPLOYMENTS, plain, claiming)).hasSize(1);
-        ObjectNode labelled = with(claiming.deepCopy(), "/metadata/labels", "{a: b}");
-        assertThat(Validation.update(DEPLOYMENTS, claiming, labelled)).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             /spec/hostnameOverride | a_b | spec.hostnameOverride: Invalid value

@@ -20,8 +20,6 @@
   patterns: ['^objects \| Node .* /spec/taints \| troupe: \(absent\) \| kubernetes: \[\{"key":"node.kubernetes.io/not-ready","effect":"NoSchedule"}]$']
 - reason: The range of Service addresses is fixed when the cluster is created.
   patterns: ['^codes \| ServiceCIDR further: .* troupe: 403']
-- reason: Troupe warns when it only stores an object.
-  patterns: ['^warnings .* troupe: \S+ \w+ is only stored: [^;]* kubernetes: \(absent\)']
 - reason: Troupe accepts the selectors of Events in both groups, status.replicas of ReplicaSets, and metadata.namespace of all kinds.
   patterns:
   - '^codes \| GET \S+/events\?fieldSelector.* troupe: 200'
