@@ -31,6 +31,15 @@ public final class KubernetesFunctions {
 
     private KubernetesFunctions() {}
 
+    /**
+     * The value of {@code semver(text)}.
+     *
+     * @throws IllegalArgumentException if it is no semantic version
+     */
+    public static Object semver(String text) {
+        return Semver.parse(text);
+    }
+
     /** Adds the functions of {@code authorizer}, in addition to those of {@link #addTo}. */
     public static CelBuilder addAuthorizer(CelBuilder builder) {
         FunctionLibrary library = AuthorizerFunctions.library();

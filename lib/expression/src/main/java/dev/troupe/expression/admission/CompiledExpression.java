@@ -67,7 +67,8 @@ public final class CompiledExpression {
         return CelValues.json(value);
     }
 
-    private static String reason(CelEvaluationException failure) {
+    /** The cause of a failure in the wording of Kubernetes. */
+    public static String reason(CelEvaluationException failure) {
         String message = Failures.text(failure);
         if (Failures.cause(failure) instanceof ExpressionException ofVariable) {
             return ofVariable.detail();

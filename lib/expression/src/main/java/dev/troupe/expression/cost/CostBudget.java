@@ -28,6 +28,11 @@ public final class CostBudget {
         return new CostBudget(MATCH_CONDITIONS);
     }
 
+    /** For the selectors of a pod's claims, in one attempt to schedule it. Other pods wait meanwhile. */
+    public static CostBudget ofDeviceSelectors() {
+        return new CostBudget(2 * ONE_EXPRESSION);
+    }
+
     /** Whether nothing else may run. */
     public boolean isExhausted() {
         return left < 0;

@@ -61,6 +61,10 @@ final class CostMeter implements CelEvaluationListener {
             check((double) left.size() + right.size());
             return;
         }
+        if (call.function().equals("lists.range") && values[places[0]] instanceof Long size) {
+            charge(Math.max(1, size));
+            return;
+        }
         boolean isSmall = !call.function().equals("check");
         for (int i = 0; isSmall && i < places.length; i++) {
             isSmall = ActualValue.isSmall(values[places[i]]);
