@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The feed for one worker. It contains its Node object and its pods, and the ConfigMaps and Secrets to which these
+ * The feed for one worker. It contains its Node object, its ResourceSlices and its pods, and the ConfigMaps and Secrets to which these
  * refer, always before the pod that needs them. It also contains the data to reach pods of other nodes, all Services,
  * all Ingresses with the certificate Secrets of those that Troupe serves, the objects for network policies, and the
  * revoked certificates. All methods except {@link #open} and {@link #requestHead} run on the event loop.
@@ -52,10 +52,10 @@ final class NodeFeedStream {
             List.of(RevocationList.KEY, PublishedTokenKeys.KEY, CaRotationKeys.CONFIG_MAP);
 
     /**
-     * The number of subscriptions: these resources, namespaces, other nodes' pods, its own pods, and nodes. The initial
+     * The number of subscriptions: these resources, namespaces, other nodes' pods, its own pods and slices, and nodes. The initial
      * state is complete when all of them have been sent.
      */
-    private static final int COLLECTIONS = WHOLE.size() + 4;
+    private static final int COLLECTIONS = WHOLE.size() + 5;
 
     private final Context context;
     private final HttpServerResponse response;
@@ -123,6 +123,7 @@ final class NodeFeedStream {
         add(feed.subscribe(
                 FeedFilter.of(Resources.PODS).matching(this::isElsewhere), 0, new PeerPodFilter(peers, queue)));
         add(feed.subscribe(FeedFilter.of(Resources.PODS).onNode(node), 0, queue));
+        add(feed.subscribe(FeedFilter.of(Resources.RESOURCE_SLICES).onNode(node), 0, queue));
         ChangeFeed.Subscription nodes = feed.subscribe(FeedFilter.of(Resources.NODES), 0, new NodeFilter(node, queue));
         add(nodes);
         nodes.requestBookmark();
