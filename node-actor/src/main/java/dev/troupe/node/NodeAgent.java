@@ -9,6 +9,7 @@ import dev.troupe.node.pod.PodFolders;
 import dev.troupe.node.pod.PodReport;
 import dev.troupe.node.pod.PodWorker;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.RuntimeEvent;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.port.RuntimeVersion;
@@ -115,6 +116,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
             ObjectClient objects,
             ChangeFeed feed,
             VolumeManager volumes,
+            PodAssignments assignments,
             EventRecorder events,
             NodeLease lease,
             EndpointDrain rotation,
@@ -156,6 +158,8 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private record RelistFailed(Throwable cause) implements Command {}
 
     private record FromWorker(PodReport report) implements Command {}
+
+    private record AssignmentChanged(String uid) implements Command {}
 
     private record Replace(String uid) implements Command {}
 
@@ -200,6 +204,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
             case Synced synced -> pods().synced();
             case PodChanged(var change) -> podChanged(change);
             case ReferenceChanged(var key) -> pods().referenceChanged(key);
+            case AssignmentChanged(var uid) -> workers.tell(uid, new PodWorker.LookAgain());
             case FromRuntime(var event) -> on(event);
             case FromWorker(var report) -> pods().workerReported(report);
             case Relist relist -> relist();
@@ -255,6 +260,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private Set<String> podsOnDisk() {
         Set<String> uids = new HashSet<>(new PodFolders(parts.settings().paths()).uids());
         uids.addAll(parts.volumes().mountedPods());
+        uids.addAll(parts.assignments().pods());
         return uids;
     }
 
@@ -262,6 +268,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         ActorRef<Command> self = getContext().getSelf();
         subscriptions.followExits(event -> self.tell(new FromRuntime(event)));
         subscriptions.followReferences(index, key -> self.tell(new ReferenceChanged(key)));
+        parts.assignments().whenPodChanges(uid -> self.tell(new AssignmentChanged(uid)));
         subscriptions.followPods(change -> self.tell(new PodChanged(change)), () -> self.tell(new Synced()));
     }
 

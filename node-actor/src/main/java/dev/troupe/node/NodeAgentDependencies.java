@@ -66,6 +66,7 @@ record NodeAgentDependencies(
         StepRunner steps = new StepRunner(
                 parts.runtime(),
                 parts.volumes(),
+                parts.assignments(),
                 parts.objects(),
                 new FeedObjectLookup(parts.feed()),
                 node,

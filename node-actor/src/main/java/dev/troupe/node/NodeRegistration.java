@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Conditions;
@@ -8,10 +9,12 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.ObjectWriter;
+import dev.troupe.node.plan.node.ExtendedResources;
 import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.plan.node.NodeRegistrationSpec;
 import dev.troupe.node.plan.node.NodeStatusPlan;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -54,6 +57,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(7));
 
     private final ContainerRuntime runtime;
+    private final PodAssignments assignments;
     private final ObjectClient objects;
     private final ChangeFeed feed;
     private final EventRecorder events;
@@ -98,6 +102,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     record Parts(
             NodeAgentSettings settings,
             ContainerRuntime runtime,
+            PodAssignments assignments,
             ObjectClient objects,
             ChangeFeed feed,
             EventRecorder events,
@@ -109,6 +114,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
             return new Parts(
                     agent.settings(),
                     agent.runtime(),
+                    agent.assignments(),
                     agent.objects(),
                     agent.feed(),
                     agent.events(),
@@ -134,6 +140,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         super(context);
         this.timers = timers;
         this.runtime = parts.runtime();
+        this.assignments = parts.assignments();
         this.objects = parts.objects();
         this.feed = parts.feed();
         this.events = parts.events();
@@ -151,6 +158,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
                 self.tell(new Doubted());
             }
         });
+        assignments.whenNodeChanges(() -> self.tell(new Look()));
         machine.whenVolumesChange(() -> self.tell(new Look()));
         look();
     }
@@ -266,8 +274,10 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
             write(new WriteRequest.Patch(key, "", WriteRequest.PatchType.MERGE, Json.write(patch), options(now)));
             return;
         }
-        ObjectNode patch = NodeStatusPlan.patch(
-                tree.path("status"), NodeStatusPlan.status(seen.facts(), tree.path("status"), now));
+        JsonNode current = tree.path("status");
+        ObjectNode desired = NodeStatusPlan.status(seen.facts(), current, now);
+        ExtendedResources.addTo(desired, current, assignments.nodeResources());
+        ObjectNode patch = NodeStatusPlan.patch(current, desired);
         if (patch.isEmpty()) {
             if (isReady(tree)) {
                 ready.complete(seen.node().revision());

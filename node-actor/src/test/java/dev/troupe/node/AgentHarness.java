@@ -14,6 +14,7 @@ import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.NodeLease;
@@ -64,6 +65,10 @@ final class AgentHarness implements AutoCloseable {
     final Faults writeFaults = new Faults();
     final Faults subscriptions = new Faults();
     CompletableFuture<Long> ready = new CompletableFuture<>();
+
+    /** Counts from the next start of the agent. */
+    PodAssignments assignments = PodAssignments.NONE;
+
     final ActorTestKit testKit;
     private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
     private ActorRef<NodeAgentSupervisor.Command> agent;
@@ -107,6 +112,7 @@ final class AgentHarness implements AutoCloseable {
                 Faults.in(ObjectClient.class, new CallerClient(UserInfo.node("node-1"), cluster), writeFaults),
                 Faults.in(ChangeFeed.class, cluster, subscriptions),
                 volumes,
+                assignments,
                 events,
                 NodeLease.FOREVER,
                 EndpointDrain.NONE,

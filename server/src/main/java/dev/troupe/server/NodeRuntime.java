@@ -23,6 +23,7 @@ import dev.troupe.node.chaos.ChaosSettings;
 import dev.troupe.node.chaos.CrashHold;
 import dev.troupe.node.chaos.NodeDamage;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.server.KubeletReviews;
 import dev.troupe.node.server.KubeletServer;
@@ -205,7 +206,18 @@ final class NodeRuntime {
         CompletableFuture<Long> ready = new CompletableFuture<>();
         ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(
                 NodeAgentSupervisor.create(new NodeAgent.Parts(
-                        settings, runtime, objects, feed, volumes, events, lease, rotation, clock, blocking, ready)),
+                        settings,
+                        runtime,
+                        objects,
+                        feed,
+                        volumes,
+                        PodAssignments.NONE,
+                        events,
+                        lease,
+                        rotation,
+                        clock,
+                        blocking,
+                        ready)),
                 "node-agent",
                 Props.empty());
         system.scheduler()

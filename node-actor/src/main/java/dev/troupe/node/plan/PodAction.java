@@ -80,6 +80,7 @@ public sealed interface PodAction {
         }
     }
 
+    /** Also releases what is assigned to the pod, such as devices. */
     record UnmountVolumes() implements PodAction {
         @Override
         public String key() {

@@ -15,6 +15,7 @@ import dev.troupe.node.pod.PodEvents.ContainerPlace;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ImageFacts;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.probe.HookRunner;
 import dev.troupe.protocol.network.EndpointDrain;
@@ -42,6 +43,7 @@ final class ContainerSteps {
 
     private final ContainerRuntime runtime;
     private final VolumeManager volumes;
+    private final PodAssignments assignments;
     private final NodeContext node;
     private final ObjectLookup objects;
     private final PodCgroups cgroups;
@@ -55,6 +57,7 @@ final class ContainerSteps {
     ContainerSteps(
             ContainerRuntime runtime,
             VolumeManager volumes,
+            PodAssignments assignments,
             NodeContext node,
             ObjectLookup objects,
             PodCgroups cgroups,
@@ -66,6 +69,7 @@ final class ContainerSteps {
             Executor blocking) {
         this.runtime = runtime;
         this.volumes = volumes;
+        this.assignments = assignments;
         this.node = node;
         this.objects = objects;
         this.cgroups = cgroups;
@@ -116,12 +120,15 @@ final class ContainerSteps {
                         },
                         blocking)
                 .thenCompose(config -> mountParts(pod, container, config, mounted))
+                .thenCompose(config -> assignments.beforeStart(pod, container).thenApply(more -> more.applyTo(config)))
+                .thenCompose(this::checkCdi)
                 .thenCompose(config -> {
                     int sandbox = observed.readySandbox()
                             .map(ObservedPodState.Sandbox::attempt)
                             .orElse(0);
                     return create(step, config, SandboxPlan.config(pod, sandbox, node), place, events);
                 })
+                .whenComplete((_, _) -> assignments.afterStart(pod, container))
                 .thenApplyAsync(outcome -> resizes.settle(pod, container, outcome), blocking)
                 .exceptionally(failure -> {
                     Throwable cause = Failures.cause(failure);
@@ -130,6 +137,20 @@ final class ContainerSteps {
                             : "CreateContainerError";
                     return failed(reason, Failures.text(failure), place, events);
                 });
+    }
+
+    /** An old runtime would start the container without its devices. */
+    private CompletionStage<ContainerConfig> checkCdi(ContainerConfig config) {
+        if (config.cdiDevices().isEmpty()) {
+            return CompletableFuture.completedFuture(config);
+        }
+        return runtime.version().thenApply(version -> {
+            if (!version.hasCdi()) {
+                throw new IllegalStateException(version.forNodeInfo() + " does not support CDI devices such as "
+                        + config.cdiDevices().getFirst() + ": containerd 1.7 or later is needed");
+            }
+            return config;
+        });
     }
 
     private Pod withGroupsOfVolumes(Pod pod) {

@@ -259,6 +259,8 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     private void reportStatus(Pod pod, ObservedPodState seen, DesiredPodState goal, Instant now) {
         ObjectNode status = PodStatusPlan.status(
                 pod, api.status(), seen, snapshot(), self.dependencies().host(), now);
+        AssignmentReports.addTo(
+                status, api.status(), pod, self.dependencies().steps().assignments());
         events.waits(pod, status);
         statusWriter.writeIfChanged(status, goal instanceof DesiredPodState.End end && end.remove(), now);
     }

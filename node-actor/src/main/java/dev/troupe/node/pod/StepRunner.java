@@ -14,6 +14,7 @@ import dev.troupe.node.plan.UsedVolumes;
 import dev.troupe.node.plan.config.CollectorPaths;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.probe.HookRunner;
 import dev.troupe.protocol.network.EndpointDrain;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class StepRunner {
     private final ContainerRuntime runtime;
     private final VolumeManager volumes;
+    private final PodAssignments assignments;
     private final ObjectClient objects;
     private final ObjectLookup lookup;
     private final NodeContext node;
@@ -58,6 +60,7 @@ public final class StepRunner {
     public StepRunner(
             ContainerRuntime runtime,
             VolumeManager volumes,
+            PodAssignments assignments,
             ObjectClient objects,
             ObjectLookup lookup,
             NodeContext node,
@@ -70,6 +73,7 @@ public final class StepRunner {
             Executor blocking) {
         this.runtime = runtime;
         this.volumes = volumes;
+        this.assignments = assignments;
         this.objects = objects;
         this.lookup = lookup;
         this.node = node;
@@ -84,7 +88,18 @@ public final class StepRunner {
         this.resizes = new ResizeSteps(runtime, node, cgroups, blocking);
         HookRunner hooks = new HookRunner(runtime, blocking);
         this.containers = new ContainerSteps(
-                runtime, volumes, node, lookup, cgroups, resizes, folders, hooks, rotation, clock, blocking);
+                runtime,
+                volumes,
+                assignments,
+                node,
+                lookup,
+                cgroups,
+                resizes,
+                folders,
+                hooks,
+                rotation,
+                clock,
+                blocking);
     }
 
     /**
@@ -104,7 +119,8 @@ public final class StepRunner {
         } catch (RuntimeException e) {
             stage = CompletableFuture.failedFuture(e);
         }
-        return stage.exceptionally(failure -> failed(step, failure, subject))
+        return stage.exceptionally(failure -> AssignmentReports.failed(failure, subject.events())
+                        .orElseGet(() -> failed(step, failure, subject)))
                 .whenComplete((_, _) -> StepMetrics.ran(step, System.nanoTime() - begin));
     }
 
@@ -113,7 +129,8 @@ public final class StepRunner {
             case PodAction.CreateSandbox create ->
                 exclusives
                         .permit(pod(subject))
-                        .thenCompose(permitted -> createSandbox(create, pod(subject), subject.events()));
+                        .thenCompose(permitted -> assignments.prepare(pod(subject)))
+                        .thenCompose(prepared -> createSandbox(create, pod(subject), subject.events()));
             case PodAction.StopSandbox stop -> done(runtime.stopPodSandbox(stop.id()));
             case PodAction.RemoveSandbox remove -> done(runtime.removePodSandbox(remove.id()));
             case PodAction.MountVolumes mount ->
@@ -124,7 +141,7 @@ public final class StepRunner {
             case PodAction.UpdateVolumes update -> done(volumes.update(withRealVolumes(subject)));
             case PodAction.UnmountVolumes unmount -> {
                 VolumeMetrics.unmounted(subject.uid());
-                yield done(volumes.unmount(subject.uid()));
+                yield done(volumes.unmount(subject.uid()).runAfterBoth(assignments.release(subject.uid()), () -> {}));
             }
             case PodAction.EnsureImage ensure ->
                 images.ensure(
@@ -168,6 +185,10 @@ public final class StepRunner {
      */
     void endUnneededPulls(String uid, @Nullable Pod pod) {
         pulls.endUnneeded(uid, pod);
+    }
+
+    PodAssignments assignments() {
+        return assignments;
     }
 
     CompletionStage<Optional<String>> postStart(Subject subject, String container, String instanceId) {

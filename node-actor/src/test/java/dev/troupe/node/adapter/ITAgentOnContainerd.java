@@ -14,6 +14,7 @@ import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.protocol.feed.Change;
@@ -104,6 +105,7 @@ class ITAgentOnContainerd {
                 cluster,
                 cluster,
                 new PlainFolders(folder.resolve("volumes")),
+                PodAssignments.NONE,
                 events,
                 NodeLease.FOREVER,
                 EndpointDrain.NONE,
@@ -133,8 +135,7 @@ class ITAgentOnContainerd {
 
     /** Control groups of the test with this prefix, deepest first. */
     private List<Path> cgroups(String prefix) throws IOException {
-        String root = settings.cgroupRoot().substring(1);
-        String top = Path.of(root).getName(0).toString();
+        String top = Path.of(settings.cgroupRoot()).getName(0).toString();
         try (Stream<Path> hierarchies = Files.list(Path.of("/sys/fs/cgroup"))) {
             List<Path> found = new ArrayList<>();
             for (Path hierarchy :
