@@ -56,6 +56,11 @@
       <artifactId>node-actor</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>workload-actor</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -15,6 +15,7 @@ import dev.troupe.httpserver.Http2Flushes;
 import dev.troupe.httpserver.UpgradablePosts;
 import dev.troupe.kubeletapi.stream.WebSockets;
 import dev.troupe.pki.Pki;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
@@ -58,6 +59,7 @@ public final class ApiServer {
     private final @Nullable Auditor auditor;
     private final Connections connections;
     private final ResourceMetrics metrics;
+    private final MetricAdapters adapters;
     private final Behavior<ReconcileLoop.Message> apiServices;
     private final int port;
 
@@ -67,6 +69,7 @@ public final class ApiServer {
             @Nullable Auditor auditor,
             Connections connections,
             ResourceMetrics metrics,
+            MetricAdapters adapters,
             Behavior<ReconcileLoop.Message> apiServices,
             int port) {
         this.vertx = vertx;
@@ -74,6 +77,7 @@ public final class ApiServer {
         this.auditor = auditor;
         this.workers = workers;
         this.metrics = metrics;
+        this.adapters = adapters;
         this.apiServices = apiServices;
         this.port = port;
     }
@@ -123,6 +127,7 @@ public final class ApiServer {
                             auditor,
                             connections,
                             wiring.metrics(),
+                            wiring.adapters(),
                             wiring.apiServices(workers::isShutdown),
                             port.get());
                 })
@@ -166,6 +171,11 @@ public final class ApiServer {
     /** The usage of all nodes, for the controllers of this JVM. */
     public ResourceMetrics metrics() {
         return metrics;
+    }
+
+    /** Custom and external metrics, for the controllers of this JVM. */
+    public MetricAdapters adapters() {
+        return adapters;
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.troupe.admission.dynamic.TimeLimit;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.openapi.OpenApiDocuments;
+import dev.troupe.apiserver.aggregation.AggregatedMetrics;
 import dev.troupe.apiserver.aggregation.Aggregator;
 import dev.troupe.apiserver.aggregation.ApiServiceChecks;
 import dev.troupe.apiserver.aggregation.RemoteGroups;
@@ -72,6 +73,7 @@ import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -263,6 +265,10 @@ final class Wiring {
 
     ResourceMetrics metrics() {
         return metrics;
+    }
+
+    MetricAdapters adapters() {
+        return new AggregatedMetrics(aggregator, authorizer, dependencies.workers());
     }
 
     /** @param stopped whether this API server has stopped */

@@ -272,6 +272,7 @@ final class ControlNodeStart {
         ApiServer api = StartStep.await(
                 StartStep.run(() -> ApiServer.start(settings, ports)).toCompletableFuture());
         layer.metrics().complete(api.metrics());
+        layer.adapters().complete(api.adapters());
         system.systemActorOf(
                 Behaviors.supervise(api.apiServiceChecks()).onFailure(BackOff.USUAL.restart()),
                 "api-service-checks",

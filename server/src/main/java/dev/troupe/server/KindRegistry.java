@@ -7,6 +7,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.StopAfter;
 import dev.troupe.pki.CertificateRequest;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.plan.Allocator;
@@ -41,10 +42,12 @@ final class KindRegistry {
      * The controllers by resource.
      *
      * @param metrics the usage of pods, for autoscalers
+     * @param adapters their other metrics
      * @param stopAfter the default for pods of StatefulSets
      */
-    static Map<String, Controller> controllers(Kinds kinds, ResourceMetrics metrics, StopAfter stopAfter) {
-        return byResource(Code::controller, new KindParts<>(Controller.class, kinds, metrics, stopAfter));
+    static Map<String, Controller> controllers(
+            Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters, StopAfter stopAfter) {
+        return byResource(Code::controller, new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter));
     }
 
     /** The resources whose objects have controllers. */

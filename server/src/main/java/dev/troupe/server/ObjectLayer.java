@@ -16,6 +16,7 @@ import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.object.ObjectClient;
@@ -48,6 +49,7 @@ import org.slf4j.LoggerFactory;
  * @param objects the way from {@link QuotaClient} on
  * @param controllers the way for controllers and for this node's agent, and all else that they need
  * @param metrics to be completed when the API server runs: through it the controllers learn what nodes have measured
+ * @param adapters likewise, for the metrics of add-ons
  */
 record ObjectLayer(
         Persistence persistence,
@@ -62,7 +64,8 @@ record ObjectLayer(
         EventRecorder events,
         HookTable hooks,
         Controller.Context controllers,
-        CompletableFuture<ResourceMetrics> metrics) {
+        CompletableFuture<ResourceMetrics> metrics,
+        CompletableFuture<MetricAdapters> adapters) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ObjectLayer.class);
 
@@ -82,6 +85,7 @@ record ObjectLayer(
         // Controllers run beside entities and write through them, so they get their context afterwards.
         CompletableFuture<Controller.Context> context = new CompletableFuture<>();
         CompletableFuture<ResourceMetrics> metrics = new CompletableFuture<>();
+        CompletableFuture<MetricAdapters> adapters = new CompletableFuture<>();
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         AccessControl access = AccessControl.of(config, users, feed, clock);
         ObjectSharding entities = ObjectSharding.start(
@@ -91,6 +95,7 @@ record ObjectLayer(
                 KindRegistry.controllers(
                         kinds,
                         nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
+                        (caller, query) -> adapters.thenCompose(answering -> answering.read(caller, query)),
                         NodeLeaseSetup.defaultStopAfter(system)),
                 context::join,
                 persistence.journal(),
@@ -128,7 +133,8 @@ record ObjectLayer(
                 events,
                 hooks,
                 context.join(),
-                metrics);
+                metrics,
+                adapters);
     }
 
     ChangeFeed feed() {

@@ -6,6 +6,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.StopAfter;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.simulation.Planner;
 import dev.troupe.server.settings.ServiceNetworkConfig;
@@ -41,13 +42,15 @@ final class PlannerSetup {
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         ResourceMetrics none =
                 _ -> CompletableFuture.failedFuture(new IllegalStateException("a copy measures nothing"));
+        MetricAdapters noAdapters =
+                (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("a copy asks no adapters"));
         return new CopyParts(
                 feed,
                 kinds,
                 new CopyHooks(feed, authorizer),
                 config,
                 (context, roles) -> KindRegistry.strategies(() -> ranges.allocator(context), roles),
-                copied -> KindRegistry.controllers(copied, none, stopAfter),
+                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter),
                 clock);
     }
 }

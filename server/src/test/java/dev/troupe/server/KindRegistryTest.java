@@ -41,7 +41,10 @@ class KindRegistryTest {
     @Test
     void eachControlledKindGetsItsController() {
         assertThat(KindRegistry.controllers(
-                                kinds, nodes -> CompletableFuture.completedFuture(List.of()), StopAfter.NEVER)
+                                kinds,
+                                nodes -> CompletableFuture.completedFuture(List.of()),
+                                (_, _) -> CompletableFuture.completedFuture(List.of()),
+                                StopAfter.NEVER)
                         .keySet())
                 .isEqualTo(KindRegistry.controlled(kinds))
                 .contains(Resources.DEPLOYMENTS)

@@ -8,6 +8,7 @@ import dev.troupe.apiserver.discovery.GroupExtension;
 import dev.troupe.customresource.definition.VersionOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,24 +178,21 @@ public final class RemoteGroups implements GroupExtension {
         version.put("freshness", served.current() ? "Current" : "Stale");
     }
 
-    /** Converts an APIResourceList, in which subresources follow their resource. */
+    /** Converts an APIResourceList. Adapters of metrics list thousands of subresources, and not their resources. */
     private static ArrayNode resources(Served served) {
         ArrayNode resources = Json.array();
+        Map<String, ObjectNode> byName = new HashMap<>();
         for (JsonNode each : served.resources().path("resources")) {
             String[] name = Json.text(each, "name").split("/", 2);
-            ObjectNode resource = find(resources, "resource", name[0]);
+            String scope = each.path("namespaced").asBoolean() ? "Namespaced" : "Cluster";
+            ObjectNode resource = byName.computeIfAbsent(name[0], plural -> placeholder(resources, plural, scope));
             ObjectNode entry;
             if (name.length == 1) {
-                entry = resource == null ? resources.addObject().put("resource", name[0]) : resource;
-                entry.put("scope", each.path("namespaced").asBoolean() ? "Namespaced" : "Cluster")
-                        .put("singularResource", Json.text(each, "singularName"));
+                entry = resource.put("scope", scope).put("singularResource", Json.text(each, "singularName"));
                 copy(each, entry, "shortNames");
                 copy(each, entry, "categories");
             } else {
-                entry = (resource == null ? resources.addObject().put("resource", name[0]) : resource)
-                        .withArray("subresources")
-                        .addObject()
-                        .put("subresource", name[1]);
+                entry = resource.withArray("subresources").addObject().put("subresource", name[1]);
             }
             copy(each, entry, "verbs");
             entry.putObject("responseKind")
@@ -203,6 +201,17 @@ public final class RemoteGroups implements GroupExtension {
                     .put("kind", Json.text(each, "kind"));
         }
         return resources;
+    }
+
+    /** Clients take the scope of a subresource from its resource, and some fail without a kind, even an empty one. */
+    private static ObjectNode placeholder(ArrayNode resources, String plural, String scope) {
+        ObjectNode resource = resources
+                .addObject()
+                .put("resource", plural)
+                .put("scope", scope)
+                .put("singularResource", "");
+        resource.putObject("responseKind").put("group", "").put("version", "").put("kind", "");
+        return resource;
     }
 
     private static void copy(JsonNode from, ObjectNode to, String field) {

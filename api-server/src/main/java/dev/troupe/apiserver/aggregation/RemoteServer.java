@@ -9,40 +9,46 @@ import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.pki.Egress;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The connections to an aggregated API server, with its own trusted certificates. */
 final class RemoteServer {
     private static final ProxySettings PROXY_SETTINGS =
             new ProxySettings(Duration.ofSeconds(5), Duration.ofMinutes(10), Duration.ofSeconds(60), 1_000);
 
-    private static final int CHECK_MILLIS = 5_000;
-    private static final int OK = 200;
-    private static final int REDIRECT = 300;
+    /** An adapter lists each of its metrics as a resource, so discovery can be large. */
+    private static final BoundedClient.Limits CHECKS =
+            new BoundedClient.Limits(5, Duration.ofSeconds(5), Duration.ofSeconds(20), 16);
+
+    private static final BoundedClient.Limits METRICS =
+            new BoundedClient.Limits(256, Duration.ZERO, Duration.ofSeconds(15), 4);
+
     private static final UserInfo AGGREGATOR = new UserInfo("system:kube-aggregator", List.of(UserInfo.MASTERS));
 
     private final RemoteApi api;
     private final FrontProxy identity;
     private final ReverseProxy proxy;
-    private final HttpClientAgent client;
+    private final BoundedClient checks;
+    private final Function<BoundedClient.Limits, BoundedClient> clients;
+    private @Nullable BoundedClient metrics;
 
     /** @throws RuntimeException if the trusted certificates cannot be read */
     RemoteServer(Vertx vertx, RemoteApi api, FrontProxy identity, boolean nativeTls) {
         this.api = api;
         this.identity = identity;
         this.proxy = new ReverseProxy(vertx, PROXY_SETTINGS, options -> secure(options, nativeTls), api.host());
-        HttpClientOptions options = new HttpClientOptions().setConnectTimeout(CHECK_MILLIS);
-        secure(options, nativeTls);
-        this.client = vertx.createHttpClient(options);
+        this.clients = limits -> {
+            HttpClientOptions options = new HttpClientOptions();
+            secure(options, nativeTls);
+            return new BoundedClient(vertx, options, api.host(), limits);
+        };
+        this.checks = clients.apply(CHECKS);
     }
 
     private void secure(HttpClientOptions options, boolean nativeTls) {
@@ -68,31 +74,30 @@ final class RemoteServer {
 
     /** Reads a document as this cluster's aggregator; fails for any other response than success. */
     Future<JsonNode> read(Backend backend, String path) {
-        MultiMap user = MultiMap.caseInsensitiveMultiMap().set("Accept", "application/json");
-        RemoteUser.set(user, AGGREGATOR);
-        RequestOptions request = new RequestOptions()
-                .setMethod(HttpMethod.GET)
-                .setServer(SocketAddress.inetSocketAddress(backend.port(), backend.host()))
-                .setHost(api.host())
-                .setPort(backend.port())
-                .setSsl(true)
-                .setURI(path)
-                .setTimeout(CHECK_MILLIS)
-                .setHeaders(user);
-        return client.request(request).compose(sent -> sent.send()).compose(response -> {
-            int code = response.statusCode();
-            return code < OK || code >= REDIRECT
-                    ? Future.failedFuture(new IOException("bad status from " + url(backend, path) + ": " + code))
-                    : response.body().map(body -> Json.read(body.getBytes()));
-        });
+        return checks.get(List.of(backend), path, AGGREGATOR)
+                .compose(response -> response.isSuccess()
+                        ? Future.succeededFuture(Json.read(response.body().getBytes()))
+                        : Future.failedFuture(
+                                new IOException("bad status from " + url(backend, path) + ": " + response.code())));
+    }
+
+    /** Has connections of its own, so that a metric that hangs cannot fail the checks and with them all other metrics. */
+    synchronized BoundedClient metrics() {
+        if (metrics == null) {
+            metrics = clients.apply(METRICS);
+        }
+        return metrics;
     }
 
     static String url(Backend backend, String path) {
         return "https://" + backend.authority() + path;
     }
 
-    void close() {
+    synchronized void close() {
         proxy.close();
-        client.close();
+        checks.close();
+        if (metrics != null) {
+            metrics.close();
+        }
     }
 }

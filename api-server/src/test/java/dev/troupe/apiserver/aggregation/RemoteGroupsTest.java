@@ -60,6 +60,19 @@ final class RemoteGroupsTest {
     }
 
     @Test
+    void aSubresourceWithoutItsResourceKeepsItsScope() {
+        JsonNode list = Json.read("""
+                {"resources": [{"name": "pods/rate", "namespaced": true, "kind": "MetricValueList", "verbs": ["get"]}]}""");
+        groups.put(new RemoteGroups.Served(api("v1", 1), list, null, true));
+        JsonNode document = Json.read(groups.extend("/apis v2", "{}".getBytes(StandardCharsets.UTF_8)));
+        assertThat(document.at("/items/0/versions/0/resources")).isEqualTo(Json.read("""
+                [{"resource": "pods", "scope": "Namespaced", "singularResource": "",
+                  "responseKind": {"group": "", "version": "", "kind": ""},
+                  "subresources": [{"subresource": "rate", "verbs": ["get"],
+                    "responseKind": {"group": "example.com", "version": "v1", "kind": "MetricValueList"}}]}]"""));
+    }
+
+    @Test
     void aServerThatDoesNotAnswerHidesNothingOfThisOne() {
         groups.putStale(api("v1", 1));
         String own = "{\"items\":[{\"metadata\":{\"name\":\"example.com\"},\"versions\":["

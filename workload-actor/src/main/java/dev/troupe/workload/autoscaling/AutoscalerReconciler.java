@@ -14,10 +14,13 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.Reason;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.workload.autoscaling.plan.AdapterQueries;
 import dev.troupe.workload.autoscaling.plan.AutoscalerPlan;
 import dev.troupe.workload.autoscaling.plan.AutoscalerSpec;
 import dev.troupe.workload.autoscaling.plan.ScaledPod;
@@ -43,18 +46,23 @@ final class AutoscalerReconciler implements ObjectReconciler {
     /** Changes of the target and its pods wait for the next interval. */
     static final Duration INTERVAL = Duration.ofSeconds(15);
 
+    /** After a round whose metrics came too late. */
+    private static final Duration SOON = Duration.ofSeconds(1);
+
     private final Controller.Context context;
     private final Kinds kinds;
     private final ResourceMetrics metrics;
+    private final MetricAdapters adapters;
     private final ObjectWriter writer;
     private ScalingHistory history = ScalingHistory.EMPTY;
     private JsonNode lastSpec = MissingNode.getInstance();
     private Instant due = Instant.MIN;
 
-    AutoscalerReconciler(Controller.Context context, Kinds kinds, ResourceMetrics metrics) {
+    AutoscalerReconciler(Controller.Context context, Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters) {
         this.kinds = kinds;
         this.context = context;
         this.metrics = metrics;
+        this.adapters = adapters;
         this.writer = new ObjectWriter(context, COMPONENT);
     }
 
@@ -85,10 +93,14 @@ final class AutoscalerReconciler implements ObjectReconciler {
         try {
             ScaleTarget target =
                     ScaleTarget.find(kinds, context.feed(), self.key().namespace(), spec.target());
-            return observe(self, target)
-                    .thenApply(workload -> AutoscalerPlan.decide(spec, status, workload, history, now))
-                    .thenCompose(plan -> scale(self, target, plan, now))
-                    .thenCompose(scaled -> end(self, autoscaler, scaled));
+            return observe(self, spec, target).thenCompose(workload -> {
+                if (isOutdated(self, target)) {
+                    due = Instant.MIN;
+                    return CompletableFuture.completedFuture(ReconcileResult.again(SOON));
+                }
+                return scale(self, target, AutoscalerPlan.decide(spec, status, workload, history, now), now)
+                        .thenCompose(scaled -> end(self, autoscaler, scaled));
+            });
         } catch (ScaleTarget.Missing missing) {
             String why = String.valueOf(missing.getMessage());
             return end(self, autoscaler, new Scaled(AutoscalerPlan.withoutTarget(status, why, history, now), 0));
@@ -98,25 +110,55 @@ final class AutoscalerReconciler implements ObjectReconciler {
     /** @param revision of the scaled target; 0 if it was not scaled */
     private record Scaled(AutoscalerPlan plan, long revision) {}
 
-    private CompletionStage<ScaledWorkload> observe(StoredObject self, ScaleTarget target) {
+    /**
+     * Whether the autoscaler or the number of replicas has changed while the metrics were on their way. KEDA, for example,
+     * pauses a workload by deleting the autoscaler and scaling the target itself.
+     */
+    private boolean isOutdated(StoredObject self, ScaleTarget target) {
+        JsonNode spec = self.tree().path("spec");
+        boolean same = context.feed()
+                .find(self.key())
+                .filter(present -> present.revision() <= self.revision()
+                        || (present.header().uid().equals(self.header().uid())
+                                && present.tree().path("spec").equals(spec)))
+                .isPresent();
+        try {
+            return !same
+                    || ScaleTarget.find(kinds, context.feed(), self.key().namespace(), spec.path("scaleTargetRef"))
+                                    .replicas()
+                            != target.replicas();
+        } catch (ScaleTarget.Missing gone) {
+            return true; // the next round reports it
+        }
+    }
+
+    private CompletionStage<ScaledWorkload> observe(StoredObject self, AutoscalerSpec spec, ScaleTarget target) {
         String namespace = self.key().namespace();
         List<StoredObject> pods = pods(namespace, target.selector());
         SelectorProblem problem = problem(self, target, pods);
-        if (problem != null || target.replicas() == 0) {
-            return CompletableFuture.completedFuture(
-                    new ScaledWorkload(namespace, target.replicas(), problem, List.of(), Map.of()));
+        int replicas = target.replicas();
+        if (problem != null || replicas == 0 || replicas < spec.min() || replicas > spec.max()) {
+            return CompletableFuture.completedFuture(new ScaledWorkload(
+                    namespace, replicas, target.presentReplicas(), problem, List.of(), Map.of(), Map.of()));
         }
         Set<String> nodes = pods.stream()
                 .map(pod -> pod.header().nodeName())
                 .filter(node -> !node.isEmpty())
                 .collect(Collectors.toSet());
-        return metrics.of(nodes)
-                .thenApply(usages -> new ScaledWorkload(
+        CompletionStage<List<NodeUsage>> measured = spec.metrics().stream().allMatch(AdapterQueries::isNeeded)
+                ? CompletableFuture.completedFuture(List.of())
+                : metrics.of(nodes);
+        AdapterQueries queries = new AdapterQueries(kinds, namespace, target.selector());
+        return measured.thenCombine(
+                AdapterReadings.of(adapters, UserInfo.controller(COMPONENT), queries, spec.metrics()),
+                (usages, readings) -> new ScaledWorkload(
                         namespace,
-                        target.replicas(),
+                        replicas,
+                        target.presentReplicas(),
                         null,
                         pods.stream().map(ScaledPod::of).toList(),
-                        usage(pods, usages)));
+                        usage(pods, usages),
+                        readings));
     }
 
     private List<StoredObject> pods(String namespace, LabelSelector selector) {
@@ -141,8 +183,8 @@ final class AutoscalerReconciler implements ObjectReconciler {
     }
 
     private @Nullable SelectorProblem problem(StoredObject self, ScaleTarget target, List<StoredObject> pods) {
-        if (target.selector().equals(LabelSelector.nothing())) {
-            return SelectorProblem.missing();
+        if (target.problem() != null) {
+            return target.problem();
         }
         List<String> autoscalers = new ArrayList<>();
         for (StoredObject other : context.feed()

@@ -2,6 +2,7 @@ package dev.troupe.workload.autoscaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
@@ -10,16 +11,26 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.autoscaling.plan.KindReference;
+import dev.troupe.workload.autoscaling.plan.SelectorProblem;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The object that an autoscaler scales.
  *
  * @param replicas the desired number
- * @param selector of its pods; selects none if the object has no selector
+ * @param presentReplicas the number in its status
+ * @param selector of its pods; selects none if there is a problem
+ * @param problem null if the object has a valid selector
  */
-record ScaleTarget(ResourceKey key, int replicas, LabelSelector selector) {
+record ScaleTarget(
+        ResourceKey key,
+        int replicas,
+        int presentReplicas,
+        LabelSelector selector,
+        @Nullable SelectorProblem problem) {
     private static final String SCALE = "scale";
 
     /** There is no such object, or it cannot be scaled. */
@@ -39,7 +50,11 @@ record ScaleTarget(ResourceKey key, int replicas, LabelSelector selector) {
      * @throws Missing with Kubernetes' message
      */
     static ScaleTarget find(Kinds kinds, ChangeFeed feed, String namespace, JsonNode reference) throws Missing {
-        KindDefinition kind = kind(kinds, reference);
+        KindReference named = KindReference.of(reference);
+        KindDefinition kind = named.find(kinds);
+        if (kind == null) {
+            throw new Missing(named.unknown());
+        }
         KindDefinition.Subresource scale = kind.subresource(SCALE);
         if (scale == null || !kind.namespaced()) {
             throw new Missing("the server could not find the requested resource");
@@ -49,19 +64,24 @@ record ScaleTarget(ResourceKey key, int replicas, LabelSelector selector) {
         StoredObject object = feed.find(key)
                 .orElseThrow(() -> new Missing(kind.plural() + "/scale" + group + " \"" + key.name() + "\" not found"));
         JsonNode tree = object.tree();
-        return new ScaleTarget(key, tree.at(kind.scale().spec()).asInt(1), selector(kind, tree));
-    }
-
-    private static KindDefinition kind(Kinds kinds, JsonNode reference) throws Missing {
-        String version = Json.text(reference, "apiVersion");
-        String group = version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
-        String name = Json.text(reference, "kind");
-        for (KindDefinition kind : kinds.all()) {
-            if (kind.kind().equals(name) && kind.group().equals(group)) {
-                return kind;
-            }
+        JsonNode replicas = tree.at(kind.scale().spec());
+        if (kind.isCustom() && !replicas.isNumber()) {
+            throw new Missing("Internal error occurred: the spec replicas field \""
+                    + kind.scale().spec().replace('/', '.') + "\" does not exist");
         }
-        throw new Missing("no matches for kind \"" + name + "\" in group \"" + group + '"');
+        LabelSelector selector = LabelSelector.nothing();
+        SelectorProblem problem = null;
+        try {
+            selector = selector(kind, tree);
+        } catch (ApiException invalid) {
+            problem = SelectorProblem.invalid(invalid.text());
+        }
+        if (problem == null && selector.requirements().isEmpty()) {
+            selector = LabelSelector.nothing();
+            problem = SelectorProblem.missing();
+        }
+        return new ScaleTarget(
+                key, replicas.asInt(1), tree.at(kind.scale().status()).asInt(), selector, problem);
     }
 
     private static LabelSelector selector(KindDefinition kind, JsonNode tree) {

@@ -9,28 +9,35 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.metrics.ContainerUsage;
+import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.testkit.Builders;
 import dev.troupe.workload.ControllerHarness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The controller on an in-memory cluster with the rules of real entities. */
 class AutoscalerControllerTest {
     private static final ResourceKey WEB = new ResourceKey(Resources.DEPLOYMENTS, "default", "web");
 
     private final AtomicLong usedMillis = new AtomicLong(100);
+    private final BlockingQueue<CompletableFuture<List<MetricAdapters.Value>>> asked = new LinkedBlockingQueue<>();
     private final ControllerHarness harness = new ControllerHarness(
-            Resources.HORIZONTAL_POD_AUTOSCALERS, new AutoscalerController(Kinds.builtIn(), metrics()));
+            Resources.HORIZONTAL_POD_AUTOSCALERS, new AutoscalerController(Kinds.builtIn(), metrics(), this::queue));
 
     @AfterEach
     void stop() {
@@ -50,6 +57,13 @@ class AutoscalerControllerTest {
                     .toList();
             return CompletableFuture.completedFuture(List.of(new NodeUsage("node-1", usage, pods)));
         };
+    }
+
+    /** An adapter that answers when the test tells it to. */
+    private CompletableFuture<List<MetricAdapters.Value>> queue(UserInfo caller, MetricAdapters.Query query) {
+        CompletableFuture<List<MetricAdapters.Value>> answer = new CompletableFuture<>();
+        asked.add(answer);
+        return answer;
     }
 
     private ResourceKey autoscaler(String name, String target) {
@@ -103,6 +117,32 @@ class AutoscalerControllerTest {
             return replicas() == 1;
         });
         assertThat(Duration.between(begin, harness.clock.instant())).isGreaterThanOrEqualTo(Duration.ofMinutes(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nothing, 4", "scale, 0", "delete, 2", "limit, 2"})
+    void aLateAnswerDoesNotOverruleWhatHappenedMeanwhile(String meanwhile, int expected) {
+        workload("web", "web");
+        ResourceKey key = harness.create("""
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: web, namespace: default}
+                spec:
+                  maxReplicas: 5
+                  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+                  metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "1"}}}]
+                """);
+        await().until(() -> !asked.isEmpty());
+        harness.rest();
+        switch (meanwhile) {
+            case "scale" -> harness.patch(WEB, "{\"spec\":{\"replicas\":0}}");
+            case "delete" -> harness.delete(key);
+            case "limit" -> harness.patch(key, "{\"spec\":{\"maxReplicas\":2}}");
+            default -> {}
+        }
+        asked.remove().complete(List.of(new MetricAdapters.Value("", 4_000)));
+        harness.rest();
+        assertThat(replicas()).isEqualTo(expected);
     }
 
     @Test

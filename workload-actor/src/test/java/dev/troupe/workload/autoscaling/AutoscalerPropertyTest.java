@@ -37,7 +37,9 @@ class AutoscalerPropertyTest {
 
     private volatile int loadMillis = 3 * MILLIS;
     private final ControllerHarness cluster = new ControllerHarness(
-            Resources.HORIZONTAL_POD_AUTOSCALERS, new AutoscalerController(Kinds.builtIn(), metrics()));
+            Resources.HORIZONTAL_POD_AUTOSCALERS,
+            new AutoscalerController(
+                    Kinds.builtIn(), metrics(), (_, _) -> CompletableFuture.completedFuture(List.of())));
     private final Queue<Integer> violations = new ConcurrentLinkedQueue<>();
     private int created;
 

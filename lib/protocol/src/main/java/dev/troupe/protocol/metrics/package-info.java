@@ -1,4 +1,4 @@
-/** What nodes, pods and containers use of processors and memory. */
+/** What nodes, pods and containers use of processors and memory, and the metrics that add-ons serve. */
 @NullMarked
 package dev.troupe.protocol.metrics;
 

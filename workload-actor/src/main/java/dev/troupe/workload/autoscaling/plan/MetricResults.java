@@ -23,9 +23,8 @@ record MetricResults(List<MetricResult> all) {
             case "Resource" -> ResourceMetric.of(metric, "resource").evaluate(workload, tolerance, now);
             case "ContainerResource" ->
                 ResourceMetric.of(metric, "containerResource").evaluate(workload, tolerance, now);
-            case "Pods" -> UnservedMetric.pods(metric);
-            case "Object" -> UnservedMetric.object(metric, workload.namespace());
-            case "External" -> UnservedMetric.external(metric, workload.namespace());
+            case "Pods", "Object", "External" ->
+                AdapterMetric.of(metric).evaluate(workload.reading(metric), workload, tolerance, now);
             default -> {
                 String message = "unknown metric source type \"" + type + '"';
                 yield new MetricResult.Failed("InvalidMetricSourceType", message, message);

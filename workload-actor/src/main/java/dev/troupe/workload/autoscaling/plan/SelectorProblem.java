@@ -20,6 +20,12 @@ public record SelectorProblem(String event, String message, String reason, Strin
                 "the HPA target's scale is missing a selector");
     }
 
+    /** A custom resource may have any text as its selector. */
+    public static SelectorProblem invalid(String why) {
+        String message = "couldn't convert selector into a corresponding internal selector object: " + why;
+        return new SelectorProblem("InvalidSelector", message, "InvalidSelector", message);
+    }
+
     /** @param autoscalers {@code NAMESPACE/NAME} of all whose targets select the same pods */
     public static SelectorProblem ambiguous(String selector, List<String> autoscalers) {
         String message = "pods by selector " + selector + " are controlled by multiple HPAs: ["

@@ -1,5 +1,6 @@
 package dev.troupe.workload.autoscaling.plan;
 
+import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,15 @@ sealed interface UsageTarget {
 
     /** What a pod without a measurement is assumed to use when others use too little. */
     long assumedMillis(String pod);
+
+    /** Adds amounts that are not negative. Stops at the largest number, because an overflow would look like no load. */
+    static long sum(Collection<Long> amounts) {
+        long sum = 0;
+        for (long amount : amounts) {
+            sum = amount > Long.MAX_VALUE - sum ? Long.MAX_VALUE : sum + amount;
+        }
+        return sum;
+    }
 
     /**
      * @param ratio usage divided by target
@@ -48,7 +58,7 @@ sealed interface UsageTarget {
     record AverageValue(long targetMillis) implements UsageTarget {
         @Override
         public Usage compare(Map<String, Long> millis) {
-            long average = millis.values().stream().mapToLong(Long::longValue).sum() / millis.size();
+            long average = sum(millis.values()) / millis.size();
             return new Usage((double) average / targetMillis, average, null);
         }
 

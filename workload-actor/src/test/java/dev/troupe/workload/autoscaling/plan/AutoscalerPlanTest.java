@@ -88,9 +88,9 @@ class AutoscalerPlanTest {
         assertThat(down.change()).isNull();
         assertThat(condition(down, "ScalingActive")).isEqualTo("False FailedGetPodsMetric");
         assertThat(down.events().getLast().message())
-                .isEqualTo("invalid metrics (1 invalid out of 2), first error is: failed to get pods metric value:"
-                        + " unable to get metric packets: unable to fetch metrics from custom metrics API: no custom"
-                        + " metrics API (custom.metrics.k8s.io) registered");
+                .isEqualTo(
+                        "invalid metrics (1 invalid out of 2), first error is: failed to get pods metric value:"
+                                + " unable to get metric packets: unable to fetch metrics from custom metrics API: the metric was not requested");
     }
 
     @Test
@@ -107,7 +107,7 @@ class AutoscalerPlanTest {
                         .message())
                 .isEqualTo("failed to get cpu utilization: missing request for cpu in container main of Pod pod-0");
         ScaledWorkload unknown =
-                new ScaledWorkload("default", 2, null, Load.of(2, 1, 1, NOW).pods(), Map.of());
+                new ScaledWorkload("default", 2, 2, null, Load.of(2, 1, 1, NOW).pods(), Map.of(), Map.of());
         assertThat(decide("{maxReplicas: 2, metrics: [" + CPU + "]}", unknown)
                         .events()
                         .getFirst()
