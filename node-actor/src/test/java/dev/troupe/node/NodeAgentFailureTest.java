@@ -207,9 +207,11 @@ class NodeAgentFailureTest {
         PodBuilder pod = agent.pod("web");
         pod.spec().put("hostUsers", false);
         agent.cluster.create(pod);
-        await().until(() -> agent.events
-                .messages("FailedCreatePodSandBox")
-                .contains("Failed to create pod sandbox: RuntimeClass handler \"\" does not support user namespaces"));
+        await().until(
+                        () -> agent.events.messages("FailedCreatePodSandBox").stream()
+                                .anyMatch(
+                                        text -> text.startsWith(
+                                                "Failed to create pod sandbox: can't set `spec.hostUsers: false`, runtime does not support user namespaces")));
         agent.clock.advance(Duration.ofSeconds(30));
         agent.settle();
         assertThat(agent.status("web").path("phase").asText()).isEqualTo("Pending");

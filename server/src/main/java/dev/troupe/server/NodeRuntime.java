@@ -22,6 +22,7 @@ import dev.troupe.node.adapter.simulated.SimulatedRuntime;
 import dev.troupe.node.chaos.ChaosSettings;
 import dev.troupe.node.chaos.CrashHold;
 import dev.troupe.node.chaos.NodeDamage;
+import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.RuntimeStatus;
@@ -30,6 +31,7 @@ import dev.troupe.node.server.KubeletServer;
 import dev.troupe.node.upgrade.NodeUpgrades;
 import dev.troupe.node.upgrade.SystemdInstaller;
 import dev.troupe.node.usage.UsageMeter;
+import dev.troupe.node.userns.UserNamespaces;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.join.CaRotationKeys;
@@ -55,6 +57,7 @@ import dev.troupe.storage.SimulatedVolumes;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -200,9 +203,12 @@ final class NodeRuntime {
         });
         EndpointDrain rotation =
                 network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
+        DynamicResources claims =
+                new DynamicResources(node.name(), settings.paths().state(), objects, feed, clock, blocking);
         VolumeManager volumes = isOfFork
                 ? new SimulatedVolumes(settings.paths().state())
-                : Volumes.start(system, node, settings.paths(), imageVolumes, objects, feed, events, clock, blocking);
+                : Volumes.start(
+                        system, node, settings.paths(), imageVolumes, claims, objects, feed, events, clock, blocking);
         CompletableFuture<Long> ready = new CompletableFuture<>();
         ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(
                 NodeAgentSupervisor.create(new NodeAgent.Parts(
@@ -211,7 +217,7 @@ final class NodeRuntime {
                         objects,
                         feed,
                         volumes,
-                        PodAssignments.NONE,
+                        PodAssignments.of(List.of(claims, userNamespaces())),
                         events,
                         lease,
                         rotation,
@@ -234,6 +240,12 @@ final class NodeRuntime {
             return done;
         });
         return new NodeAgentHandle(system, agent, ready);
+    }
+
+    private UserNamespaces userNamespaces() {
+        Optional<Path> ownContainerd =
+                Optional.of(node.data().resolve("containerd/state")).filter(Files::isDirectory);
+        return new UserNamespaces(settings.paths().state(), ownContainerd, Path.of("/"), blocking);
     }
 
     /** Why the runtime cannot run containers, empty if it can. Asks it, for some seconds at most. */

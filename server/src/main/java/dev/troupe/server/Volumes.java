@@ -6,6 +6,7 @@ import dev.troupe.host.file.KubeletLink;
 import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.node.csi.DriverObjects;
 import dev.troupe.node.csi.PluginRegistry;
+import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.protocol.controller.EventRecorder;
@@ -39,7 +40,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The volumes of this node's pods. */
 final class Volumes {
-    /** How often new CSI drivers are registered. */
+    /** How often new CSI and DRA drivers are registered. */
     private static final Duration REGISTRATION = Duration.ofSeconds(1);
 
     /** How many pods can mount volumes at the same time. */
@@ -57,12 +58,15 @@ final class Volumes {
 
     /**
      * Creates the manager of the volumes, and lets it look after local volumes while the node runs.
+     *
+     * @param claims its drivers register in the same folder as those of volumes
      */
     static VolumeManager start(
             ActorSystem<?> system,
             NodeConfig node,
             PodPaths folders,
             ImageMounts images,
+            DynamicResources claims,
             ObjectClient objects,
             ChangeFeed feed,
             EventRecorder events,
@@ -74,7 +78,8 @@ final class Volumes {
         Executor threads = threads();
         KubeletPaths paths =
                 new KubeletPaths(state.resolve("kubelet"), node.run().resolve("kubelet"));
-        PluginRegistry drivers = new PluginRegistry(paths, new DriverObjects(node.name(), objects, clock));
+        PluginRegistry drivers =
+                new PluginRegistry(paths, new DriverObjects(node.name(), objects, clock), claims.pluginTypes());
         if (node.runtime().equals("containerd")) {
             openForDrivers(paths, host.mounts());
             if (node.run().equals(RUN_FOLDER_OF_MACHINE)) {
@@ -82,6 +87,7 @@ final class Volumes {
                 new LogMountPoints(state).show(folders.logs(), (source, target) -> bind(host.mounts(), source, target));
             }
             every(system, REGISTRATION, blocking, drivers::look);
+            every(system, REGISTRATION, blocking, claims::look);
         }
         CsiVolumes csi = new CsiVolumes(node.name(), paths, drivers, lookup, host.mounts());
         NodeVolumes volumes = new NodeVolumes(state, host, images, csi, lookup, threads);

@@ -3,6 +3,7 @@ package dev.troupe.apiserver.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.FakeLeases;
@@ -78,6 +79,26 @@ final class NodeGatewayTest {
             assertThat(told.indexOf("ADDED pods/own"))
                     .isGreaterThan(told.indexOf("ADDED secrets/a"))
                     .isGreaterThan(told.indexOf("ADDED configmaps/a"));
+        }
+    }
+
+    @Test
+    void aWorkerLearnsOfItsOwnResourceSlicesAndCanDeleteThem() throws Exception {
+        for (String node : List.of("w1", "w2")) {
+            server.cluster.create((ObjectNode) Json.read("""
+                    {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceSlice", "metadata": {"name": "%1$s"},
+                     "spec": {"driver": "gpu.example.com", "nodeName": "%1$s", "pool": {"name": "%1$s", "resourceSliceCount": 1}}}
+                    """.formatted(node)));
+        }
+        try (Feed feed = worker.listen()) {
+            assertThat(untilSynced(feed))
+                    .filteredOn(text -> text.contains("resourceslices"))
+                    .containsExactly("ADDED resourceslices.resource.k8s.io/w1");
+
+            assertThat(worker.send("DELETE", "/apis/resource.k8s.io/v1/resourceslices/w1", "application/json", "")
+                            .statusCode())
+                    .isEqualTo(200);
+            feed.until(text -> text.equals("DELETED resourceslices.resource.k8s.io/w1"));
         }
     }
 

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The CSI drivers of this node. A driver's registrar creates a socket in a folder. The node asks it for the driver's name
- * and socket, and connects. The driver is registered as long as the registrar's socket exists.
+ * and socket, and connects. The driver is registered as long as the registrar's socket exists. Plugins of other
+ * types register in the same way, and are passed to their {@link PluginType}.
  */
 public final class PluginRegistry implements CsiDrivers {
     private static final Logger LOG = LoggerFactory.getLogger(PluginRegistry.class);
@@ -43,10 +44,12 @@ public final class PluginRegistry implements CsiDrivers {
 
     private final KubeletPaths paths;
     private final DriverPublisher publisher;
+    private final Map<String, PluginType> otherTypes;
 
     /** In the order of their registration: of two with one name, as during an update of a driver, the later one counts. */
     private final Map<Path, Registered> registered = new LinkedHashMap<>();
 
+    private final Map<Path, Other> others = new HashMap<>();
     private final Map<Path, Failed> failed = new HashMap<>();
     private final Set<Path> registering = new HashSet<>();
 
@@ -60,6 +63,8 @@ public final class PluginRegistry implements CsiDrivers {
     private volatile boolean isOutdated;
 
     private record Registered(String name, CsiSocket driver, String identity) {}
+
+    private record Other(PluginType.Registration registration, String identity) {}
 
     private record Failed(String identity, int times, Instant next) {}
 
@@ -77,7 +82,9 @@ public final class PluginRegistry implements CsiDrivers {
         }
     }
 
-    public PluginRegistry(KubeletPaths paths, DriverPublisher publisher) {
+    /** @param otherTypes by the names that plugins give as their type */
+    public PluginRegistry(KubeletPaths paths, DriverPublisher publisher, Map<String, PluginType> otherTypes) {
+        this.otherTypes = Map.copyOf(otherTypes);
         this.paths = paths;
         this.publisher = publisher;
     }
@@ -109,7 +116,7 @@ public final class PluginRegistry implements CsiDrivers {
                 publish();
             }
         } catch (IOException e) {
-            LOG.warn("cannot register CSI drivers: {}", Failures.text(e));
+            LOG.warn("cannot register plugins: {}", Failures.text(e));
         }
     }
 
@@ -158,12 +165,18 @@ public final class PluginRegistry implements CsiDrivers {
                 forget(socket);
             }
         });
+        Map.copyOf(others).forEach((socket, each) -> {
+            if (!each.identity().equals(present.get(socket))) {
+                forget(socket);
+            }
+        });
         return present;
     }
 
     private synchronized boolean claim(Path socket) {
         Failed before = failed.get(socket);
         return !registered.containsKey(socket)
+                && !others.containsKey(socket)
                 && (before == null || !Instant.now().isBefore(before.next()))
                 && registering.add(socket);
     }
@@ -171,18 +184,17 @@ public final class PluginRegistry implements CsiDrivers {
     private void register(Path socket, String identity) {
         try (UnixSocketChannel channel = new UnixSocketChannel(paths.shortened(socket))) {
             PluginInfo info = registrar(channel).getInfo(InfoRequest.getDefaultInstance());
-            CsiSocket driver = connect(info, socket, channel);
-            synchronized (this) {
-                registered.put(socket, new Registered(info.getName(), driver, identity));
-                limitChecks.put(info.getName(), idleCheck(1));
+            connect(info, socket, identity, channel);
+            if (info.getType().equals(CSI)) {
+                // A registrar exits when it hears of a failure. That would not help while the API is away.
+                publish();
             }
-            // A registrar exits when it hears of a failure. That would not help while the API is away.
-            publish();
             registrar(channel)
                     .notifyRegistrationStatus(RegistrationStatus.newBuilder()
                             .setPluginRegistered(true)
                             .build());
-            LOG.info("registered the CSI driver {}", info.getName());
+            LOG.info(
+                    "registered the {} {}", info.getType().equals(CSI) ? "CSI driver" : info.getType(), info.getName());
         } catch (IOException | StatusRuntimeException | IllegalArgumentException e) {
             retryLater(socket, identity);
             LOG.warn("cannot register the plugin at {}: {}", paths.registry().relativize(socket), Failures.text(e));
@@ -199,13 +211,25 @@ public final class PluginRegistry implements CsiDrivers {
     }
 
     /** Tells the registrar why if it fails. */
-    private CsiSocket connect(PluginInfo info, Path socket, UnixSocketChannel channel) throws IOException {
+    private void connect(PluginInfo info, Path socket, String identity, UnixSocketChannel channel) throws IOException {
         try {
-            if (!info.getType().equals(CSI)) {
+            Path endpoint = paths.shortened(info.getEndpoint().isEmpty() ? socket : paths.real(info.getEndpoint()));
+            if (info.getType().equals(CSI)) {
+                CsiSocket driver = new CsiSocket(endpoint);
+                synchronized (this) {
+                    registered.put(socket, new Registered(info.getName(), driver, identity));
+                    limitChecks.put(info.getName(), idleCheck(1));
+                }
+                return;
+            }
+            PluginType type = otherTypes.get(info.getType());
+            if (type == null) {
                 throw new IOException("plugins of the type " + info.getType() + " are not supported");
             }
-            return new CsiSocket(
-                    paths.shortened(info.getEndpoint().isEmpty() ? socket : paths.real(info.getEndpoint())));
+            Other other = new Other(type.register(info.getName(), endpoint, info.getSupportedVersionsList()), identity);
+            synchronized (this) {
+                others.put(socket, other);
+            }
         } catch (IOException | IllegalArgumentException e) {
             try {
                 registrar(channel)
@@ -227,6 +251,10 @@ public final class PluginRegistry implements CsiDrivers {
     }
 
     private synchronized void forget(Path socket) {
+        Other other = others.remove(socket);
+        if (other != null) {
+            other.registration().end();
+        }
         Registered gone = registered.remove(socket);
         if (gone != null) {
             gone.driver().close();

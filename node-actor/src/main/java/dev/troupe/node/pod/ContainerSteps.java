@@ -14,10 +14,13 @@ import dev.troupe.node.plan.config.SubPaths;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.IdMappings;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.probe.HookRunner;
+import dev.troupe.node.userns.NamespacedPods;
+import dev.troupe.node.userns.UserNamespaceMetrics;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.VolumePart;
@@ -126,7 +129,14 @@ final class ContainerSteps {
                     int sandbox = observed.readySandbox()
                             .map(ObservedPodState.Sandbox::attempt)
                             .orElse(0);
-                    return create(step, config, SandboxPlan.config(pod, sandbox, node), place, events);
+                    IdMappings ids = assignments.userNamespace(pod.getMetadata().getUid());
+                    return create(
+                            step,
+                            pod,
+                            NamespacedPods.container(pod, container, config, ids),
+                            NamespacedPods.sandbox(pod, SandboxPlan.config(pod, sandbox, node), ids),
+                            place,
+                            events);
                 })
                 .whenComplete((_, _) -> assignments.afterStart(pod, container))
                 .thenApplyAsync(outcome -> resizes.settle(pod, container, outcome), blocking)
@@ -135,7 +145,7 @@ final class ContainerSteps {
                     String reason = cause instanceof ConfigFailure || cause instanceof VolumeManager.VolumeFailure
                             ? "CreateContainerConfigError"
                             : "CreateContainerError";
-                    return failed(reason, Failures.text(failure), place, events);
+                    return failed(reason, failure, pod, place, events);
                 });
     }
 
@@ -176,6 +186,7 @@ final class ContainerSteps {
 
     private CompletionStage<Outcome> create(
             PodAction.StartContainer step,
+            Pod pod,
             ContainerConfig config,
             SandboxConfig sandbox,
             ContainerPlace place,
@@ -189,11 +200,15 @@ final class ContainerSteps {
                         events.normal(place, "Started", "Started container " + config.name());
                         return new Outcome.Started(id, null, null);
                     })
-                    .exceptionally(failure -> failed("RunContainerError", Failures.text(failure), place, events));
+                    .exceptionally(failure -> failed("RunContainerError", failure, pod, place, events));
         });
     }
 
-    private static Outcome failed(String reason, String message, ContainerPlace place, PodEvents events) {
+    private static Outcome failed(String reason, Throwable failure, Pod pod, ContainerPlace place, PodEvents events) {
+        if (NamespacedPods.isOne(pod)) {
+            UserNamespaceMetrics.failed();
+        }
+        String message = NamespacedPods.explained(pod, Failures.text(failure));
         events.warning(place, "Failed", "Error: " + message);
         return new Outcome.StartFailed(reason, message);
     }

@@ -17,6 +17,8 @@ import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.probe.HookRunner;
+import dev.troupe.node.userns.NamespacedPods;
+import dev.troupe.node.userns.UserNamespaceMetrics;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteOptions;
@@ -129,8 +131,10 @@ public final class StepRunner {
             case PodAction.CreateSandbox create ->
                 exclusives
                         .permit(pod(subject))
-                        .thenCompose(permitted -> assignments.prepare(pod(subject)))
-                        .thenCompose(prepared -> createSandbox(create, pod(subject), subject.events()));
+                        .thenCompose(permitted -> checkUserNamespaces(pod(subject)))
+                        .thenCompose(supported -> assignments.prepare(pod(subject)))
+                        .thenCompose(prepared -> createSandbox(create, pod(subject), subject.events()))
+                        .whenComplete((_, failure) -> countSandbox(pod(subject), failure));
             case PodAction.StopSandbox stop -> done(runtime.stopPodSandbox(stop.id()));
             case PodAction.RemoveSandbox remove -> done(runtime.removePodSandbox(remove.id()));
             case PodAction.MountVolumes mount ->
@@ -202,22 +206,31 @@ public final class StepRunner {
         if (step.attempt() > 0) {
             events.normal("SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
         }
-        if (Boolean.FALSE.equals(pod.getSpec().getHostUsers())) {
-            // In the host's user namespace the pod would have rights that its author has excluded.
-            throw new IllegalStateException("RuntimeClass handler \"\" does not support user namespaces");
-        }
-        if (!pod.getSpec().getResourceClaims().isEmpty()) {
-            String message = "prepare dynamic resources: this node has no drivers that provide devices";
-            events.warning("FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + message);
-            return CompletableFuture.completedFuture(new Outcome.Failed(message));
-        }
-        SandboxConfig config = SandboxPlan.config(pod, step.attempt(), node).runBy(handler(pod));
+        SandboxConfig config = NamespacedPods.sandbox(
+                pod,
+                SandboxPlan.config(pod, step.attempt(), node).runBy(handler(pod)),
+                assignments.userNamespace(pod.getMetadata().getUid()));
         return blocking(() -> {
                     folders.prepareLogs(pod);
                     cgroups.create(config.cgroupParent(), config.resources());
                 })
                 .thenCompose(prepared -> runtime.runPodSandbox(config))
                 .thenApply(id -> new Outcome.Done());
+    }
+
+    private CompletionStage<Void> checkUserNamespaces(Pod pod) {
+        return NamespacedPods.isOne(pod)
+                ? runtime.status().thenAccept(status -> NamespacedPods.checkRuntime(status.features(), handler(pod)))
+                : PodAssignments.done();
+    }
+
+    private static void countSandbox(Pod pod, @Nullable Throwable failure) {
+        if (NamespacedPods.isOne(pod)) {
+            UserNamespaceMetrics.started();
+            if (failure != null) {
+                UserNamespaceMetrics.failed();
+            }
+        }
     }
 
     private String handler(Pod pod) {

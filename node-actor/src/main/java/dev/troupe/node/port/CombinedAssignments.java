@@ -56,6 +56,15 @@ record CombinedAssignments(List<PodAssignments> features) implements PodAssignme
     }
 
     @Override
+    public IdMappings userNamespace(String podUid) {
+        return features.stream()
+                .map(feature -> feature.userNamespace(podUid))
+                .filter(ids -> !ids.isEmpty())
+                .findFirst()
+                .orElse(IdMappings.NONE);
+    }
+
+    @Override
     public List<Assignment> assigned(Pod pod) {
         List<Assignment> all = new ArrayList<>();
         features.forEach(feature -> all.addAll(feature.assigned(pod)));

@@ -44,6 +44,11 @@ public interface PodAssignments {
     /** The uids of the pods that hold something, also from before a restart. The agent releases those that are gone. */
     Set<String> pods();
 
+    /** The ids of a prepared pod's user namespace; none if it has the node's. */
+    default IdMappings userNamespace(String podUid) {
+        return IdMappings.NONE;
+    }
+
     /** What the containers of a pod hold, for its status and the pod resources API. Called often. */
     default List<Assignment> assigned(Pod pod) {
         return List.of();

@@ -66,17 +66,20 @@ class PluginRegistryTest {
     @BeforeEach
     void start() throws IOException {
         KubeletPaths paths = new KubeletPaths(folder, folder);
-        registry = new PluginRegistry(paths, new PluginRegistry.DriverPublisher() {
-            @Override
-            public void publish(Map<String, NodeOfDriver> drivers) {
-                published.add(Map.copyOf(drivers));
-            }
+        registry = new PluginRegistry(
+                paths,
+                new PluginRegistry.DriverPublisher() {
+                    @Override
+                    public void publish(Map<String, NodeOfDriver> drivers) {
+                        published.add(Map.copyOf(drivers));
+                    }
 
-            @Override
-            public Duration limitPeriod(String driver) {
-                return limitPeriod;
-            }
-        });
+                    @Override
+                    public Duration limitPeriod(String driver) {
+                        return limitPeriod;
+                    }
+                },
+                Map.of());
         Files.createDirectories(paths.registry());
         serve(socket(), "CSIPlugin", "disk.example.com", "/var/lib/kubelet/plugins_registry/disk.sock");
     }
@@ -271,13 +274,13 @@ class PluginRegistryTest {
     @Test
     void theRegistrarHearsOfAFailure() throws IOException {
         serve(socket().resolveSibling("a"), "CSIPlugin", "broken", "");
-        serve(socket().resolveSibling("b"), "DRAPlugin", "devices", "");
+        serve(socket().resolveSibling("b"), "OtherPlugin", "devices", "");
         registry.look();
         assertThat(told)
                 .extracting(RegistrationStatus::getPluginRegistered, RegistrationStatus::getError)
                 .containsExactly(
                         tuple(false, "rpc error: code = INTERNAL desc = no metadata"),
-                        tuple(false, "plugins of the type DRAPlugin are not supported"),
+                        tuple(false, "plugins of the type OtherPlugin are not supported"),
                         tuple(true, ""));
     }
 
