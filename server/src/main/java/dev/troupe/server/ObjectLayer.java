@@ -31,6 +31,7 @@ import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.serviceaccount.TokenRequests;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -92,11 +93,7 @@ record ObjectLayer(
                 system,
                 kinds,
                 KindRegistry.strategies(() -> ranges.allocator(context::join), access.roles()),
-                KindRegistry.controllers(
-                        kinds,
-                        nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
-                        (caller, query) -> adapters.thenCompose(answering -> answering.read(caller, query)),
-                        NodeLeaseSetup.defaultStopAfter(system)),
+                controllersOf(system, kinds, metrics, adapters),
                 context::join,
                 persistence.journal(),
                 persistence.feed()::head,
@@ -135,6 +132,18 @@ record ObjectLayer(
                 context.join(),
                 metrics,
                 adapters);
+    }
+
+    private static Map<String, Controller> controllersOf(
+            ActorSystem<?> system,
+            Kinds kinds,
+            CompletableFuture<ResourceMetrics> metrics,
+            CompletableFuture<MetricAdapters> adapters) {
+        return KindRegistry.controllers(
+                kinds,
+                nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
+                (caller, query) -> adapters.thenCompose(answering -> answering.read(caller, query)),
+                NodeLeaseSetup.defaultStopAfter(system));
     }
 
     ChangeFeed feed() {
