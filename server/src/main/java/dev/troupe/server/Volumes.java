@@ -86,8 +86,10 @@ final class Volumes {
                 KubeletLink.to(state).create();
                 new LogMountPoints(state).show(folders.logs(), (source, target) -> bind(host.mounts(), source, target));
             }
-            every(system, REGISTRATION, blocking, drivers::look);
-            every(system, REGISTRATION, blocking, claims::look);
+            every(system, REGISTRATION, blocking, () -> {
+                drivers.look();
+                claims.look();
+            });
         }
         CsiVolumes csi = new CsiVolumes(node.name(), paths, drivers, lookup, host.mounts());
         NodeVolumes volumes = new NodeVolumes(state, host, images, csi, lookup, threads);

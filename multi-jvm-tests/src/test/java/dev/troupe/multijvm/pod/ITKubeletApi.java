@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Workspace;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -112,6 +114,29 @@ class ITKubeletApi {
     private static void assertPositive(JsonNode stats, String... fields) {
         for (String field : fields) {
             assertThat(stats.at(field).asLong()).as(field).isPositive();
+        }
+    }
+
+    /** Here a control node's own client deletes, with the rights of a node. It waits 30 s for the driver. */
+    @Test
+    void theNodeDeletesTheSlicesOfADraDriverThatIsGone(ClusterUnderTest cluster, Workspace workspace) throws Exception {
+        String name = workspace.namespace() + ".example.com";
+        workspace.apply("""
+                apiVersion: resource.k8s.io/v1
+                kind: ResourceSlice
+                metadata: {name: %1$s}
+                spec: {driver: %1$s, nodeName: %2$s, pool: {name: pool, resourceSliceCount: 1}}
+                """.formatted(name, cluster.nodeName()));
+        Path kubelet = ClusterDirectory.of(cluster.directory())
+                .runtimeDirectory(cluster.nodeName())
+                .resolve("kubelet");
+
+        try (AbsentDraDriver _ = new AbsentDraDriver(kubelet, name)) {
+            await().atMost(TIMEOUT)
+                    .until(() -> workspace
+                            .kubectl()
+                            .run("get", "resourceslice", name, "--ignore-not-found")
+                            .isBlank());
         }
     }
 }
