@@ -88,7 +88,7 @@ class NodeAgentUserNamespaceTest {
 
     @Test
     void explainsAndCountsAMountThatCannotBeMapped() {
-        String errors = "kubelet_started_user_namespaced_pods_errors_total";
+        String errors = "kubelet_started_user_namespaced_pods_errors";
         double before = Metrics.value(errors);
         node.runtimeFaults.replace(
                 "startContainer",
