@@ -317,6 +317,25 @@ roles:
       - read,update,patch storage.k8s.io volumeattributesclasses
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/volumeattributesclass-protection-controller]
+  system:controller:resource-claim-controller:
+    rules:
+      - read core pods
+      - update core pods/finalizers
+      - read,create,delete resource.k8s.io resourceclaims
+      - update,patch resource.k8s.io resourceclaims,resourceclaims/status
+      - update,patch core pods/status
+      - create,patch,update core,events.k8s.io events
+      - update,patch resource.k8s.io resourceclaims/binding
+    accounts: [kube-system/resource-claim-controller]
+  system:controller:device-taint-eviction-controller:
+    rules:
+      - read,delete core pods
+      - update,patch core pods/status
+      - read resource.k8s.io resourceclaims
+      - read resource.k8s.io resourceslices
+      - read resource.k8s.io deviceclasses
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/device-taint-eviction-controller]
   system:controller:job-controller:
     rules:
       - read,update,patch,delete batch jobs
@@ -495,15 +514,6 @@ roles:
     accounts: [kube-system/flow-schema-controller]
 
   # Controllers that Troupe lacks or includes in others. Users may run them under these names.
-  system:controller:device-taint-eviction-controller:
-    rules:
-      - read,delete core pods
-      - update,patch core pods/status
-      - read resource.k8s.io resourceclaims
-      - read resource.k8s.io resourceslices
-      - read resource.k8s.io deviceclasses
-      - create,patch,update core,events.k8s.io events
-    accounts: [kube-system/device-taint-eviction-controller]
   system:controller:endpointslicemirroring-controller:
     rules:
       - read core endpoints,services
@@ -525,16 +535,6 @@ roles:
       - get core configmaps kube-apiserver-legacy-service-account-token-tracking
       - patch,delete core secrets
     accounts: [kube-system/legacy-service-account-token-cleaner]
-  system:controller:resource-claim-controller:
-    rules:
-      - read core pods
-      - update core pods/finalizers
-      - read,create,delete resource.k8s.io resourceclaims
-      - update,patch resource.k8s.io resourceclaims,resourceclaims/status
-      - update,patch core pods/status
-      - create,patch,update core,events.k8s.io events
-      - update,patch resource.k8s.io resourceclaims/binding
-    accounts: [kube-system/resource-claim-controller]
   system:controller:route-controller:
     rules:
       - list,watch core nodes

@@ -7,4 +7,4 @@ namespaced: false
 schema: io.k8s.api.resource.v1.DeviceClass
 code:
   validation: dev.troupe.api.validation.device.DeviceClassValidation
-  strategy: dev.troupe.resource.plan.ResourceStrategy#COUNTED
+  strategy: dev.troupe.resource.device.DeviceClassStrategy

@@ -13,3 +13,4 @@ code:
   defaults: dev.troupe.api.defaults.DeviceDefaults#claim
   validation: dev.troupe.api.validation.device.ResourceClaimValidation
   printer: dev.troupe.apiserver.table.ResourceClaimPrinter
+  strategy: dev.troupe.resource.device.ResourceClaimStrategy

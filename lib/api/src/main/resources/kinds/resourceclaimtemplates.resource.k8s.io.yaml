@@ -8,3 +8,4 @@ schema: io.k8s.api.resource.v1.ResourceClaimTemplate
 code:
   defaults: dev.troupe.api.defaults.DeviceDefaults#template
   validation: dev.troupe.api.validation.device.ResourceClaimTemplateValidation
+  strategy: dev.troupe.resource.device.ClaimTemplateStrategy

@@ -20,4 +20,4 @@ fields:
 code:
   validation: dev.troupe.api.validation.device.ResourceSliceValidation
   warnings: dev.troupe.api.validation.core.SettingWarnings#RESOURCE_SLICE
-  strategy: dev.troupe.resource.plan.ResourceStrategy#COUNTED
+  strategy: dev.troupe.resource.device.ResourceSliceStrategy

@@ -132,6 +132,7 @@ public final class AdmissionChain implements ObjectClient {
                 new PodResizeAdmission(feed, written),
                 new PodSecurityNamespaces(feed, written),
                 new PodSecurityAdmission(entities, feed, written, audit),
+                new DeviceAdminAccess(entities, feed, written),
                 new CertificateRequests(written)));
         return new AdmissionChain(
                 new ValidatingAdmission(entities, feed, kinds, hooks, audit, limit),

@@ -44,6 +44,8 @@ import dev.troupe.storage.binder.EphemeralVolumeController;
 import dev.troupe.storage.binder.PersistentVolumeBinder;
 import dev.troupe.storage.binder.VolumeAttachmentController;
 import dev.troupe.storage.binder.VolumeProtection;
+import dev.troupe.workload.claim.DeviceTaintEviction;
+import dev.troupe.workload.claim.ResourceClaimController;
 import dev.troupe.workload.job.OrphanedJobPods;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,6 +140,9 @@ final class ClusterSingletons {
         started.once("ingress-status-controller", IngressStatusController.create(parts));
         started.once("service-ip-repair-controller", ServiceAllocationRepairer.create(ranges.nodePorts(), parts));
         started.once("load-balancer-controller", LoadBalancerIpController.create(ranges.reserved(), parts));
+        // No checks in /readyz: they would fail while the oldest node still runs a version without these.
+        started.spawn("resource-claims", ResourceClaimController.create(parts));
+        started.spawn("device-taint-eviction", DeviceTaintEviction.create(parts));
         if (config.getBoolean(Rebalancer.ENABLED)) {
             // No check in /readyz: it would fail while the oldest node still runs without the setting.
             ObjectClient evictions = new EvictionClient(layer.objects(), feed);

@@ -59,6 +59,8 @@ class ControllerRolesTest {
                     List.of("system:controller:namespace-controller", "system:controller:service-account-controller")),
             Map.entry("Scheduler", List.of("system:kube-scheduler")),
             Map.entry("TaintEviction", List.of("system:controller:taint-eviction-controller")),
+            Map.entry("ResourceClaimController", List.of("system:controller:resource-claim-controller")),
+            Map.entry("DeviceTaintEviction", List.of("system:controller:device-taint-eviction-controller")),
             Map.entry("Rebalancer", List.of("system:controller:rebalancer")),
             Map.entry("GarbageCollector", List.of("system:controller:generic-garbage-collector")),
             Map.entry("PersistentVolumeBinder", List.of("system:controller:persistent-volume-binder")),

@@ -84,8 +84,7 @@ public final class ObjectEngine {
             case WriteRequest.Delete delete -> deletion.decide(requireExisting(current, request), delete, now);
         };
         if (decision instanceof Decision.Persist persist && !(request instanceof WriteRequest.Delete)) {
-            strategy.authorize(
-                    request.options().caller(), current, persist.answer().object());
+            strategy.authorizeRequest(request, current, persist.answer().object());
         }
         return decision;
     }

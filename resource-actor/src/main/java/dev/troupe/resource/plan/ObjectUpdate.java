@@ -124,6 +124,7 @@ final class ObjectUpdate {
             strategy.recordTransitions(old, next, attempt.now());
         } else {
             format.completeChanges(old, next);
+            strategy.recordSpecTimes(old, next, attempt.now());
             strategy.applyAllocations(next, attempt.allocated());
         }
         return next;

@@ -8,6 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,11 @@ public interface ResourceStrategy {
      */
     default void authorize(UserInfo caller, @Nullable StoredObject before, StoredObject next) {}
 
+    /** As {@link #authorize}, for kinds whose permissions depend on the verb or the subresource. */
+    default void authorizeRequest(WriteRequest request, @Nullable StoredObject before, StoredObject next) {
+        authorize(request.options().caller(), before, next);
+    }
+
     /** Whether {@code metadata.generation} counts the changes of the spec. */
     default boolean countsGenerations() {
         return false;
@@ -107,6 +113,9 @@ public interface ResourceStrategy {
     default List<String> countedMetadata() {
         return List.of();
     }
+
+    /** Adds the times that are missing in the spec of a changed object. */
+    default void recordSpecTimes(JsonNode current, ObjectNode next, Instant now) {}
 
     /** Adds the times of its changes to a status that is being written. */
     default void recordTransitions(JsonNode current, ObjectNode next, Instant now) {}

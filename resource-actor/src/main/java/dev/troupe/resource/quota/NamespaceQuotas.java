@@ -90,8 +90,10 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
     }
 
     private List<FeedFilter> contents() {
-        return resources.stream()
-                .map(resource -> FeedFilter.of(resource).inNamespace(namespace))
+        return Stream.concat(
+                        Stream.of(FeedFilter.of(Resources.DEVICE_CLASSES)),
+                        resources.stream()
+                                .map(resource -> FeedFilter.of(resource).inNamespace(namespace)))
                 .toList();
     }
 

@@ -38,6 +38,8 @@ import dev.troupe.service.endpoints.EndpointsController;
 import dev.troupe.storage.binder.EphemeralVolumeController;
 import dev.troupe.storage.binder.PersistentVolumeBinder;
 import dev.troupe.storage.binder.VolumeProtection;
+import dev.troupe.workload.claim.DeviceTaintEviction;
+import dev.troupe.workload.claim.ResourceClaimController;
 import dev.troupe.workload.job.OrphanedJobPods;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,6 +155,8 @@ public final class ClusterCopy implements AutoCloseable {
         start(PersistentVolumeBinder.create(context));
         start(EphemeralVolumeController.create(context));
         start(VolumeProtection.create(context));
+        start(ResourceClaimController.create(context));
+        start(DeviceTaintEviction.create(context));
         start(EndpointsController.create(config.getInt("troupe.api.port"), context));
     }
 

@@ -64,17 +64,19 @@ public record Quota(String name, Map<String, Quantity> hard, JsonNode spec) {
                 name.equals(Resources.PERSISTENT_VOLUME_CLAIMS)
                         || name.equals("requests.storage")
                         || name.contains(Usage.CLASS);
+            case Resources.RESOURCE_CLAIMS ->
+                name.endsWith(DeviceUsage.CLASS) || (name.startsWith("requests.") && name.indexOf('/') >= 0);
             default -> name.equals(resource);
         };
     }
 
     /** What the object uses of the limited resources; empty if the quota does not count it. */
-    public Map<String, Quantity> share(String resource, JsonNode object, Instant now) {
+    public Map<String, Quantity> share(String resource, JsonNode object, DeviceUsage.Related related, Instant now) {
         if (!concerns(resource) || !Scopes.match(spec, resource, object)) {
             return Map.of();
         }
         Map<String, Quantity> share = new TreeMap<>();
-        Usage.of(resource, object, now).forEach((name, amount) -> {
+        Usage.of(resource, object, related, now).forEach((name, amount) -> {
             if (hard.containsKey(name) && !amount.isZero()) {
                 share.put(name, amount);
             }

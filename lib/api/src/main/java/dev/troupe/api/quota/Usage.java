@@ -22,13 +22,14 @@ public final class Usage {
      * @param resource the resource of the object, as {@code pods} or {@code deployments.apps}
      * @param object the object with all defaults
      */
-    public static Map<String, Quantity> of(String resource, JsonNode object, Instant now) {
+    public static Map<String, Quantity> of(String resource, JsonNode object, DeviceUsage.Related related, Instant now) {
         Map<String, Quantity> used = new TreeMap<>();
         used.put("count/" + resource, ONE);
         switch (resource) {
             case Resources.PODS -> PodUsage.add(PodView.of(object), used, now);
             case Resources.SERVICES -> addService(object.path("spec"), used);
             case Resources.PERSISTENT_VOLUME_CLAIMS -> addClaim(object, used);
+            case Resources.RESOURCE_CLAIMS -> DeviceUsage.add(object, related, used, now);
             case Resources.SECRETS,
                     Resources.CONFIG_MAPS,
                     Resources.RESOURCE_QUOTAS,

@@ -14,7 +14,7 @@ final class QuotaTest {
     private static final String SMALL = "{requests: {cpu: 100m, memory: 1Mi}, limits: {cpu: '1', memory: 1Gi}}";
 
     private static String usage(String resource, String object) {
-        return Quota.text(Usage.of(resource, Manifests.object(object), NOW));
+        return Quota.text(Usage.of(resource, Manifests.object(object), DeviceUsage.Related.NONE, NOW));
     }
 
     private static String pod(String resources, String fields) {
@@ -98,14 +98,17 @@ final class QuotaTest {
             """)
     void scopesSelectPods(String scopes, String podSpec, boolean counts) {
         JsonNode pod = Manifests.object("{spec: {" + podSpec + "}}");
-        assertThat(quota("hard: {pods: '5'}, " + scopes).share("pods", pod, NOW).isEmpty())
+        assertThat(quota("hard: {pods: '5'}, " + scopes)
+                        .share("pods", pod, DeviceUsage.Related.NONE, NOW)
+                        .isEmpty())
                 .isEqualTo(!counts);
     }
 
     @Test
     void scopedQuotasCountNothingElse() {
         Quota scoped = quota("hard: {count/configmaps: '5'}, scopes: [Terminating]");
-        assertThat(scoped.share("configmaps", Manifests.object("{}"), NOW)).isEmpty();
+        assertThat(scoped.share("configmaps", Manifests.object("{}"), DeviceUsage.Related.NONE, NOW))
+                .isEmpty();
     }
 
     @Test

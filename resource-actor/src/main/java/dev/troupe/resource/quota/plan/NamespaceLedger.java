@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NamespaceLedger {
     private final Map<ResourceKey, StoredObject> objects = new HashMap<>();
+    private final ClaimRelations relations = new ClaimRelations(objects);
     private final TreeMap<ResourceKey, QuotaAccount> accounts = new TreeMap<>();
     private final Map<Long, Charge> charges = new LinkedHashMap<>();
     private final Map<ResourceKey, Instant> ends = new HashMap<>();
@@ -72,7 +73,7 @@ public final class NamespaceLedger {
             return;
         }
         if (change.type() == Change.Type.DELETED) {
-            remove(object.key(), object.revision());
+            remove(object.key(), object.revision(), now);
         } else {
             put(object, now);
         }
@@ -83,6 +84,7 @@ public final class NamespaceLedger {
         StoredObject known = objects.get(object.key());
         if (known == null || known.revision() < object.revision()) {
             objects.put(object.key(), object);
+            relations.changed(object.key()).forEach(claim -> count(claim, now));
             if (object.key().resource().equals(Resources.RESOURCE_QUOTAS)) {
                 open(object, now);
             }
@@ -91,13 +93,14 @@ public final class NamespaceLedger {
         see(object.key(), object.revision());
     }
 
-    private void remove(ResourceKey key, long revision) {
+    private void remove(ResourceKey key, long revision, Instant now) {
         StoredObject known = objects.get(key);
         if (known != null && known.revision() <= revision) {
             objects.remove(key);
             ends.remove(key);
             accounts.remove(key);
             accounts.values().forEach(account -> account.remove(key));
+            relations.changed(key).forEach(claim -> count(claim, now));
         }
         see(key, revision);
     }
@@ -115,7 +118,7 @@ public final class NamespaceLedger {
         }
         left.values().stream()
                 .filter(gone -> gone.revision() <= revision)
-                .forEach(gone -> remove(gone.key(), gone.revision()));
+                .forEach(gone -> remove(gone.key(), gone.revision(), now));
         floor = Math.max(floor, revision);
         charges.values().removeIf(charge -> charge.committed <= floor);
     }
@@ -126,18 +129,23 @@ public final class NamespaceLedger {
         if (present != null && present.quota().spec().equals(quota.spec())) {
             return;
         }
-        QuotaAccount account = new QuotaAccount(quota);
+        QuotaAccount account = new QuotaAccount(quota, relations);
         accounts.put(object.key(), account);
         for (StoredObject existing : objects.values()) {
-            if (quota.concerns(existing.key().resource())) {
+            if (isCounted(existing.key(), quota)) {
                 account.put(existing.key(), existing.tree(), now);
             }
         }
     }
 
+    /** The view also has the DeviceClasses, which belong to no namespace. */
+    private static boolean isCounted(ResourceKey key, Quota quota) {
+        return !key.namespace().isEmpty() && quota.concerns(key.resource());
+    }
+
     private void count(StoredObject object, Instant now) {
         ResourceKey key = object.key();
-        if (accounts.values().stream().noneMatch(account -> account.quota().concerns(key.resource()))) {
+        if (accounts.values().stream().noneMatch(account -> isCounted(key, account.quota()))) {
             return;
         }
         ObjectNode tree = object.tree();
@@ -192,7 +200,7 @@ public final class NamespaceLedger {
             if (!missing.isEmpty() && !objects.containsKey(key)) {
                 return new Answer(0, "failed quota: " + quota.name() + ": must specify " + missing);
             }
-            Map<String, Quantity> wanted = quota.share(key.resource(), object, now);
+            Map<String, Quantity> wanted = quota.share(key.resource(), object, relations, now);
             Optional<String> refusal = exceeded(account, key, wanted, now);
             if (refusal.isPresent()) {
                 return new Answer(0, refusal.get());
@@ -240,7 +248,7 @@ public final class NamespaceLedger {
     private Map<ResourceKey, Map<String, Quantity>> pending(QuotaAccount account, Instant now) {
         Map<ResourceKey, Map<String, Quantity>> pending = new HashMap<>();
         for (Charge charge : charges.values()) {
-            Map<String, Quantity> share = account.quota().share(charge.key.resource(), charge.object, now);
+            Map<String, Quantity> share = account.quota().share(charge.key.resource(), charge.object, relations, now);
             pending.merge(charge.key, Amounts.larger(share, account.of(charge.key)), Amounts::larger);
         }
         return pending;

@@ -34,6 +34,7 @@ final class PodStatusRules {
         transitions(before, after, "containerStatuses", restart, Set.of(), errors);
         transitions(before, after, "initContainerStatuses", restart, sidecars(spec), errors);
         transitions(before, after, "ephemeralContainerStatuses", "Never", Set.of(), errors);
+        ClaimStatusesRules.check(spec, before, after, errors);
         addresses(after, "podIPs", errors);
         hostAddresses(after, errors);
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PersistentVolumeClaimValidation implements KindValidation {
     private static final String CLASS = "storageClassName";
+    private static final String ATTRIBUTES_CLASS = "volumeAttributesClassName";
     private static final Path STORAGE =
             Path.SPEC.child("resources").child("requests").child("storage");
 
@@ -47,9 +48,10 @@ public final class PersistentVolumeClaimValidation implements KindValidation {
                 errors.forbidden(STORAGE, "field can not be less than status.capacity");
             }
         }
+        attributesClass(old, before, after, errors);
         for (ObjectNode spec : new ObjectNode[] {before, after}) {
             if (bound) {
-                spec.remove("volumeAttributesClassName");
+                spec.remove(ATTRIBUTES_CLASS);
                 spec.withObject("/resources/requests").remove("storage");
             }
         }
@@ -64,6 +66,18 @@ public final class PersistentVolumeClaimValidation implements KindValidation {
                     Path.SPEC,
                     "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound"
                             + " claims");
+        }
+    }
+
+    /** No driver can take back attributes that it has applied, so the claim can only get another class. */
+    private static void attributesClass(ObjectNode old, JsonNode before, JsonNode after, Errors errors) {
+        if (Fields.has(Fields.object(old, "status"), "currentVolumeAttributesClassName")
+                && !before.path(ATTRIBUTES_CLASS).equals(after.path(ATTRIBUTES_CLASS))
+                && Fields.text(after, ATTRIBUTES_CLASS).isEmpty()) {
+            errors.forbidden(
+                    Path.SPEC.child(ATTRIBUTES_CLASS),
+                    "update to " + (Fields.has(after, ATTRIBUTES_CLASS) ? "empty string" : "nil")
+                            + " is forbidden when status.currentVolumeAttributesClassName is not nil");
         }
     }
 

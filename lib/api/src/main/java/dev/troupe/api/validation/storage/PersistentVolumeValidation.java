@@ -55,6 +55,7 @@ public final class PersistentVolumeValidation implements KindValidation {
             "vsphereVolume");
 
     private static final List<String> POLICIES = List.of("Delete", "Recycle", "Retain");
+    private static final String ATTRIBUTES_CLASS = "volumeAttributesClassName";
     private static final Path CAPACITY = Path.SPEC.child("capacity");
 
     @Override
@@ -85,12 +86,25 @@ public final class PersistentVolumeValidation implements KindValidation {
         }
         ClaimSpecRules.className(spec, "storageClassName", Path.SPEC, errors);
         ClaimSpecRules.volumeMode(spec, Path.SPEC, errors);
-        ClaimSpecRules.className(spec, "volumeAttributesClassName", Path.SPEC, errors);
+        ClaimSpecRules.className(spec, ATTRIBUTES_CLASS, Path.SPEC, errors);
     }
 
     @Override
     public void create(ObjectNode volume, Errors errors) {
         annotatedOptions(volume, errors);
+        attributesClass(Fields.object(volume, "spec"), errors);
+    }
+
+    private static void attributesClass(JsonNode spec, Errors errors) {
+        if (!Fields.has(spec, ATTRIBUTES_CLASS)) {
+            return;
+        }
+        if (Fields.text(spec, ATTRIBUTES_CLASS).isEmpty()) {
+            errors.required(Path.SPEC.child(ATTRIBUTES_CLASS), "an empty string is disallowed");
+        }
+        if (!Fields.has(spec, "csi")) {
+            errors.required(Path.SPEC.child("csi"), "has to be specified when using volumeAttributesClassName");
+        }
     }
 
     private static void annotatedOptions(ObjectNode volume, Errors errors) {
@@ -187,6 +201,11 @@ public final class PersistentVolumeValidation implements KindValidation {
                         "spec.persistentvolumesource is immutable after creation");
                 break;
             }
+        }
+        if (Fields.has(before, ATTRIBUTES_CLASS) && !Fields.has(after, ATTRIBUTES_CLASS)) {
+            errors.forbidden(Path.SPEC.child(ATTRIBUTES_CLASS), "update from non-nil value to nil is forbidden");
+        } else if (!before.path(ATTRIBUTES_CLASS).equals(after.path(ATTRIBUTES_CLASS))) {
+            attributesClass(after, errors);
         }
         StorageRules.fixed(before, after, "volumeMode", Path.SPEC.child("volumeMode"), errors);
         if (Fields.has(before, "nodeAffinity")) {

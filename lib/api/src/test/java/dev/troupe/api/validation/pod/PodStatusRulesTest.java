@@ -30,6 +30,17 @@ class PodStatusRulesTest {
     }
 
     @Test
+    void namesClaimsOnlyForEntriesOfTheSpec() {
+        ObjectNode old = with(pod(), "/spec/resourceClaims", "[{name: a, resourceClaimTemplateName: t}]");
+        ObjectNode next =
+                with(old.deepCopy(), "/status/resourceClaimStatuses", "[{name: a, resourceClaimName: x}, {name: b}]");
+        assertThat(status(old, next))
+                .containsExactly("status.resourceClaimStatuses[1].name: Invalid value: \"b\": must match the name of an"
+                        + " entry in `spec.resourceClaims`");
+        assertThat(status(next, next)).isEmpty();
+    }
+
+    @Test
     void keepsTheQualityClass() {
         ObjectNode old = with(pod(), "/status/qosClass", "Burstable");
         assertThat(status(old, with(pod(), "/status/qosClass", "BestEffort")))

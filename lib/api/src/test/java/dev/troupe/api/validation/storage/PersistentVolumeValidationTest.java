@@ -31,6 +31,26 @@ final class PersistentVolumeValidationTest {
     }
 
     @Test
+    void anAttributesClassCanBeChangedButNotRemoved() {
+        String size = "resources: {requests: {storage: 2Gi}}";
+        ObjectNode gold = claim("Bound, currentVolumeAttributesClassName: a", size + ", volumeAttributesClassName: a");
+        assertThat(update(gold, claim("Bound", size + ", volumeAttributesClassName: b")))
+                .isEmpty();
+        assertThat(update(gold, claim("Bound", size)))
+                .containsExactly("spec.volumeAttributesClassName: Forbidden: update to nil is forbidden when"
+                        + " status.currentVolumeAttributesClassName is not nil");
+        String base = "capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], ";
+        String csi = base + "csi: {driver: d.example.com, volumeHandle: h}";
+        assertThat(update(volume(csi), volume(csi + ", volumeAttributesClassName: a")))
+                .isEmpty();
+        assertThat(update(volume(csi + ", volumeAttributesClassName: a"), volume(csi)))
+                .containsExactly(
+                        "spec.volumeAttributesClassName: Forbidden: update from non-nil value to nil is forbidden");
+        assertThat(create(volume(base + "hostPath: {path: /a}, volumeAttributesClassName: a")))
+                .containsExactly("spec.csi: Required value: has to be specified when using volumeAttributesClassName");
+    }
+
+    @Test
     void aVolumeNeedsSizeModesAndOneSource() {
         String fine = "capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], ";
         assertThat(create(volume(fine + "hostPath: {path: /a}"))).isEmpty();
