@@ -105,7 +105,8 @@ final class AllocatedPods {
         List<Pod> others = admitted.values().stream()
                 .filter(other -> !other.getMetadata().getUid().equals(uid))
                 .toList();
-        Resizing.Decision decision = Resizing.decide(pod, others, node.allocatable());
+        Resizing.Decision decision = Resizing.withFixedCpus(pod, settings.cpus())
+                .orElseGet(() -> Resizing.decide(pod, others, node.allocatable()));
         admitted.replace(uid, decision.pod());
         return decision;
     }

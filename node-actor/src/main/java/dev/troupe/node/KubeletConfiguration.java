@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.node.plan.assign.CpuSets;
 import dev.troupe.node.plan.eviction.DiskThresholds;
 import dev.troupe.node.plan.eviction.StorageSettings;
 import java.math.BigDecimal;
@@ -32,6 +33,8 @@ final class KubeletConfiguration {
                 .put("resolvConf", settings.resolvConf().toString())
                 .put("cgroupDriver", "cgroupfs")
                 .put("cgroupRoot", settings.cgroupRoot())
+                .put("cpuManagerPolicy", settings.cpus().exclusive() ? "static" : "none")
+                .put("reservedSystemCPUs", CpuSets.text(settings.cpus().reserved()))
                 .put("maxPods", settings.maxPods())
                 .put("podPidsLimit", settings.confinement().podPidsLimit())
                 .put("seccompDefault", settings.confinement().seccomp())

@@ -1,6 +1,7 @@
 package dev.troupe.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.node.plan.assign.CpuSettings;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.plan.eviction.StorageSettings;
@@ -56,6 +57,7 @@ public record NodeAgentSettings(
         long reservedMilliCpu,
         long reservedMemoryBytes,
         long reservedDiskBytes,
+        CpuSettings cpus,
         Confinement confinement,
         Duration relistInterval,
         StorageSettings storage,
@@ -71,6 +73,7 @@ public record NodeAgentSettings(
         node.getStringList("roles").forEach(role -> labels.put("node-role.kubernetes.io/" + role, ""));
         List<String> addresses = node.getStringList("addresses");
         String cgroupRoot = node.getString("cgroup-root");
+        CpuSettings cpus = CpuSettings.of(node);
         return new NodeAgentSettings(
                 name,
                 addresses.isEmpty() ? List.of(firstAddress()) : addresses,
@@ -92,9 +95,10 @@ public record NodeAgentSettings(
                 node.getInt("max-pods"),
                 milli(node.getString("capacity.cpu")),
                 whole(node.getString("capacity.memory")),
-                milli(node.getString("reserved.cpu")),
+                cpus.reservedMilliCpu(),
                 whole(node.getString("reserved.memory")),
                 whole(node.getString("reserved.ephemeral-storage")),
+                cpus,
                 Confinement.of(node),
                 node.getDuration("relist-interval"),
                 StorageSettings.of(node),

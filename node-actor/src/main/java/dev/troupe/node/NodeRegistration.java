@@ -260,6 +260,8 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         }
         ObjectNode tree = seen.node().tree();
         ObjectNode metadata = registration.missingMetadata(tree, seen.facts());
+        Map<String, PodAssignments.Amount> extended = assignments.nodeResources();
+        ExtendedResources.annotate(metadata, tree, extended.keySet());
         if (!metadata.isEmpty()) {
             ObjectNode patch = Json.object();
             patch.set("metadata", metadata);
@@ -276,7 +278,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         }
         JsonNode current = tree.path("status");
         ObjectNode desired = NodeStatusPlan.status(seen.facts(), current, now);
-        ExtendedResources.addTo(desired, current, assignments.nodeResources());
+        ExtendedResources.addTo(desired, tree, extended);
         ObjectNode patch = NodeStatusPlan.patch(current, desired);
         if (patch.isEmpty()) {
             if (isReady(tree)) {

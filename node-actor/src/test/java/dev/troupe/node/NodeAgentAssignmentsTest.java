@@ -104,6 +104,24 @@ class NodeAgentAssignmentsTest {
         assertThat(status.path("allocatable").path("example.com/gpu").asText()).isEqualTo("1");
     }
 
+    @Test
+    void zeroesTheResourcesOfPluginsThatItHasForgottenAndKeepsThoseOfUsers() {
+        ResourceKey key = ResourceKey.clusterScoped("nodes", AgentHarness.NODE);
+        await().until(node.ready::isDone);
+        node.stopAgent();
+        node.cluster.edit(key, tree -> tree.withObject("/status/capacity").put("example.com/dongle", "4"));
+        node.assignments = PodAssignments.NONE;
+        node.restartAgent();
+        await().until(node.ready::isDone);
+
+        JsonNode tree = node.cluster.existing(key).tree();
+        assertThat(tree.at("/status/capacity").path("example.com/gpu").asText()).isEqualTo("0");
+        assertThat(tree.at("/status/allocatable").path("example.com/dongle").asText())
+                .isEqualTo("4");
+        assertThat(tree.at("/metadata/annotations").has("troupe.dev/device-plugins"))
+                .isFalse();
+    }
+
     private static final class Feature implements PodAssignments {
         final Set<String> held = ConcurrentHashMap.newKeySet();
         volatile boolean broken;

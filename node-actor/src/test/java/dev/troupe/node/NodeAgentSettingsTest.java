@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.node.plan.assign.CpuSettings;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.plan.eviction.DiskThresholds;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NodeAgentSettingsTest {
@@ -53,6 +55,7 @@ class NodeAgentSettingsTest {
                         0,
                         0,
                         0,
+                        new CpuSettings(false, Set.of(), 0),
                         new Confinement(true, true, 4096),
                         Duration.ofSeconds(10),
                         new StorageSettings(

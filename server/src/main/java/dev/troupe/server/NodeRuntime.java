@@ -205,10 +205,21 @@ final class NodeRuntime {
                 network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
         DynamicResources claims =
                 new DynamicResources(node.name(), settings.paths().state(), objects, feed, clock, blocking);
+        Devices devices = new Devices(node, settings, feed, events, clock, blocking);
         VolumeManager volumes = isOfFork
                 ? new SimulatedVolumes(settings.paths().state())
                 : Volumes.start(
-                        system, node, settings.paths(), imageVolumes, claims, objects, feed, events, clock, blocking);
+                        system,
+                        node,
+                        settings.paths(),
+                        imageVolumes,
+                        claims,
+                        devices,
+                        objects,
+                        feed,
+                        events,
+                        clock,
+                        blocking);
         CompletableFuture<Long> ready = new CompletableFuture<>();
         ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(
                 NodeAgentSupervisor.create(new NodeAgent.Parts(
@@ -217,7 +228,7 @@ final class NodeRuntime {
                         objects,
                         feed,
                         volumes,
-                        PodAssignments.of(List.of(claims, userNamespaces())),
+                        devices.start(system, runtime, feed, PodAssignments.of(List.of(claims, userNamespaces()))),
                         events,
                         lease,
                         rotation,

@@ -60,6 +60,7 @@ final class Volumes {
      * Creates the manager of the volumes, and lets it look after local volumes while the node runs.
      *
      * @param claims its drivers register in the same folder as those of volumes
+     * @param devices some device plugins do so too
      */
     static VolumeManager start(
             ActorSystem<?> system,
@@ -67,6 +68,7 @@ final class Volumes {
             PodPaths folders,
             ImageMounts images,
             DynamicResources claims,
+            Devices devices,
             ObjectClient objects,
             ChangeFeed feed,
             EventRecorder events,
@@ -78,8 +80,8 @@ final class Volumes {
         Executor threads = threads();
         KubeletPaths paths =
                 new KubeletPaths(state.resolve("kubelet"), node.run().resolve("kubelet"));
-        PluginRegistry drivers =
-                new PluginRegistry(paths, new DriverObjects(node.name(), objects, clock), claims.pluginTypes());
+        PluginRegistry drivers = new PluginRegistry(
+                paths, new DriverObjects(node.name(), objects, clock), devices.withPluginType(claims.pluginTypes()));
         if (node.runtime().equals("containerd")) {
             openForDrivers(paths, host.mounts());
             if (node.run().equals(RUN_FOLDER_OF_MACHINE)) {

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.node.plan.ObservedPodState.Instance;
+import dev.troupe.node.plan.assign.CpuSettings;
 import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.node.plan.config.Quantities;
 import dev.troupe.node.plan.node.PodAdmission;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,19 @@ public final class Resizing {
         return now == null
                 ? new Decision(pod, null)
                 : new Decision(before, new Waiting(never != null ? "Infeasible" : "Deferred", now.message()));
+    }
+
+    /** The refusal of other CPU requests for a Guaranteed pod where these decide on exclusive CPUs; else empty. */
+    public static Optional<Decision> withFixedCpus(Pod pod, CpuSettings cpus) {
+        Pod before = cpus.exclusive() && CgroupPlan.qosClass(pod).equals("Guaranteed") ? asItRuns(pod) : null;
+        if (before == null
+                || containers(pod).stream()
+                        .allMatch(each -> known(pod, each) == null
+                                || same(known(pod, each), each.getResources(), Quantities.CPU))) {
+            return Optional.empty();
+        }
+        String message = "Resize is infeasible for Guaranteed Pods alongside CPU Manager policy \"static\"";
+        return Optional.of(new Decision(before, new Waiting("Infeasible", message)));
     }
 
     private static boolean asksForMore(Pod pod) {

@@ -1,0 +1,5 @@
+/** Exclusive CPUs for the containers of Guaranteed pods. */
+@NullMarked
+package dev.troupe.node.cpu;
+
+import org.jspecify.annotations.NullMarked;
