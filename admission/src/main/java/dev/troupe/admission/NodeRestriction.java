@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Restricts the writes of nodes that {@link NodeAuthorizer} permits. A node may change its own Node object, but not its
- * taints or the labels that affect scheduling; the status of its own pods, and delete them; events about these; and its
+ * taints or the labels that affect scheduling; the status of its own pods, delete them, and create mirror pods; events about these; and its
  * own lease. Other users are not restricted. The rules and messages are those of Kubernetes' NodeRestriction, except
  * {@link NodeAddresses}, which is stricter.
  *
@@ -204,11 +204,10 @@ public final class NodeRestriction implements ObjectClient {
     /** Adds the uid of the checked pod to the write, because another pod of that name may exist meanwhile. */
     private WriteRequest ofPod(String node, WriteRequest request) {
         return switch (request) {
-            case WriteRequest.Create create ->
-                throw refused(
-                        create,
-                        "pod does not have \"kubernetes.io/config.mirror\" annotation, node \"" + node
-                                + "\" can only create mirror pods");
+            case WriteRequest.Create create -> {
+                NodeMirrorPods.check(node, create, feed);
+                yield create;
+            }
             case WriteRequest.Delete delete -> {
                 String uid = ownPod(node, delete, "can only delete pods with spec.nodeName set to itself");
                 yield new WriteRequest.Delete(

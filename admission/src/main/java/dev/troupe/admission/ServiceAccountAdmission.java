@@ -7,15 +7,17 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.validation.pod.MirrorPodRules;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.pod.MirrorPods;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Sets a pod's service account: the one in its spec, which must exist, or the namespace's {@code default}. */
+/** Sets a pod's service account: the one in its spec, which must exist, or the namespace's {@code default}. Mirror pods have none. */
 final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final String DEFAULT = "default";
     private static final String NAME = "serviceAccountName";
@@ -33,7 +35,24 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
 
     @Override
     public WriteRequest fill(WriteRequest request) {
-        return PodSpecMutator.apply(request, feed, this::fillSpec);
+        return isNewMirror(request) ? request : PodSpecMutator.apply(request, feed, this::fillSpec);
+    }
+
+    private static boolean isNewMirror(WriteRequest request) {
+        return request instanceof WriteRequest.Create create
+                && create.key().resource().equals(Resources.PODS)
+                && MirrorPodRules.isAnnotated(create.object());
+    }
+
+    /** Validation refuses the projection of a token without an account. */
+    private static CompletionStage<Void> checkMirror(ResourceKey key, JsonNode pod) {
+        if (MirrorPods.firstReference(pod).equals(Optional.of(Resources.SERVICE_ACCOUNTS))) {
+            return CompletableFuture.failedFuture(
+                    ApiException.forbidden(key, "a mirror pod may not reference service accounts"));
+        }
+        return MirrorPods.readsSecrets(pod)
+                ? CompletableFuture.failedFuture(ApiException.forbidden(key, "a mirror pod may not reference secrets"))
+                : PASS;
     }
 
     private void fillSpec(ObjectNode spec, ResourceKey pod) {
@@ -65,7 +84,11 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
         if (!runsMore || !request.key().resource().equals(Resources.PODS)) {
             return PASS;
         }
-        JsonNode spec = written.of(request).orElseGet(Json::object).path("spec");
+        JsonNode pod = written.of(request).orElseGet(Json::object);
+        if (isNewMirror(request)) {
+            return checkMirror(request.key(), pod);
+        }
+        JsonNode spec = pod.path("spec");
         String name = Json.text(spec, NAME);
         if (name.isEmpty()) {
             // Only the body of an invalid update has no account; validation refuses it.

@@ -11,6 +11,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
+import dev.troupe.protocol.pod.MirrorPods;
 import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.protocol.simulation.FindingType;
 import dev.troupe.simulation.copy.ClusterCopy;
@@ -63,6 +64,7 @@ final class DrainStep {
 
     private static List<StoredObject> pods(ChangeFeed feed, String node) {
         return feed.list(FeedFilter.of(Resources.PODS).onNode(node)).objects().stream()
+                .filter(pod -> !MirrorPods.is(pod))
                 .filter(pod -> Workloads.controller(pod)
                         .filter(owner -> owner.kind().equals("DaemonSet"))
                         .isEmpty())

@@ -12,6 +12,7 @@ import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.MirrorPods;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ final class UsageObjects {
     /** Empty also if the usage is that of an earlier pod with the same name. */
     Optional<StoredObject> pod(StoredObject pod) {
         return Optional.ofNullable(pods.get(pod.key()))
-                .filter(usage -> usage.uid().equals(pod.header().uid()))
+                .filter(usage -> usage.uid().equals(MirrorPods.uidOnNode(pod)))
                 .map(usage -> {
                     ObjectNode object = object(pod, usage.at(), usage.window());
                     ArrayNode containers = object.putArray("containers");

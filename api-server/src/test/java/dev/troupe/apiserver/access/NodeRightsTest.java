@@ -296,7 +296,7 @@ final class NodeRightsTest {
                         CORE + "pods",
                         "application/json",
                         WorkerFixture.pod("new", "w1", "others", "others").toString()),
-                "cannot create resource \"pods\"");
+                "can only create mirror pods");
     }
 
     @Test

@@ -122,7 +122,7 @@ public final class NodeAuthorizer {
         return switch (info.subresource()) {
             case "" ->
                 switch (verb) {
-                    case "delete" -> Optional.empty();
+                    case "create", "delete" -> Optional.empty();
                     case "get" -> aboutPod(node, info);
                     case "list", "watch" ->
                         allowedIf(

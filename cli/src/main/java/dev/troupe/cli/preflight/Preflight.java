@@ -132,7 +132,7 @@ public final class Preflight {
                                         .asWarning(),
                                 PreflightChecks.memory(PreflightChecks.CONTROL_MEMORY_MEBIBYTES)
                                         .asWarning(),
-                                PreflightChecks.swap().asWarning()))
+                                PreflightChecks.swap()))
                 .flatMap(checks -> checks)
                 .toList();
     }

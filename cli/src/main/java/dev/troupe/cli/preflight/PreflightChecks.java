@@ -53,13 +53,14 @@ final class PreflightChecks {
     static Check swap() {
         return new Check(
                 "Swap",
-                Severity.ERROR,
+                Severity.WARNING,
                 HostProbe.NONE,
                 facts -> facts.swapDevices().isEmpty()
                         ? List.of()
-                        : List.of("running with swap on is not supported: pods could exceed their memory limits."
-                                + " Please disable swap (swapoff -a, and in /etc/fstab): "
-                                + String.join(", ", facts.swapDevices())));
+                        : List.of(
+                                "swap is on. Pods use none by default, but that needs cgroup v2, and Linux 6.4 for the"
+                                        + " volumes of Secrets: "
+                                        + String.join(", ", facts.swapDevices())));
     }
 
     static Check port(int port) {

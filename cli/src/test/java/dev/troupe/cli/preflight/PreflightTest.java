@@ -110,10 +110,6 @@ class PreflightTest {
                         machine(2, 914, List.of()),
                         "[ERROR Mem]: the system RAM (914 MB) is less than the minimum 1700 MB"),
                 Arguments.of(
-                        machine(2, 1900, List.of("/dev/zram0")),
-                        "[ERROR Swap]: running with swap on is not supported: pods could exceed their memory limits."
-                                + " Please disable swap (swapoff -a, and in /etc/fstab): /dev/zram0"),
-                Arguments.of(
                         kernel(Set.of("overlay"), GOOD.cgroupControllers(), GOOD.contents()),
                         "[ERROR KernelModule-br_netfilter]: the kernel module br_netfilter is not loaded; try: modprobe"
                                 + " br_netfilter"),
@@ -177,13 +173,20 @@ class PreflightTest {
 
     @Test
     void allErrorsAreToldAtOnce() {
-        HostFacts bad = machine(1, 914, List.of("/dev/zram0"));
+        HostFacts bad = machine(1, 914, List.of());
         PreflightReport report = PreflightReport.of(Preflight.checks(CONTROL), bad, Set.of());
         assertThat(report.ok()).isFalse();
         assertThat(report.text())
                 .startsWith("[preflight] Running pre-flight checks\n[preflight] Some fatal errors occurred:\n")
-                .contains("\t[ERROR NumCPU]: ", "\t[ERROR Mem]: ", "\t[ERROR Swap]: ")
+                .contains("\t[ERROR NumCPU]: ", "\t[ERROR Mem]: ")
                 .endsWith("`--ignore-preflight-errors=...`\n");
+    }
+
+    @Test
+    void swapMayStayOn() {
+        assertThat(findings(CONTROL, machine(2, 1900, List.of("/dev/zram0")), Set.of()))
+                .containsExactly("[WARNING Swap]: swap is on. Pods use none by default, but that needs cgroup v2, and"
+                        + " Linux 6.4 for the volumes of Secrets: /dev/zram0");
     }
 
     @Test

@@ -246,7 +246,7 @@ class ITWorkerNodes {
                 "node-2",
                 "node-role.kubernetes.io/control-plane=");
         refused(worker, "is not allowed to modify taints", "taint", "node", "node-2", "a=b:NoExecute");
-        refused(worker, user + "create resource \"pods\"", "run", "mine", "--image=busybox:1.37");
+        refused(worker, "can only create mirror pods", "run", "mine", "--image=busybox:1.37");
         refused(worker, user + "delete resource \"nodes\"", "delete", "node", "node-3");
         String foreign = kubectl.json("get", "pods", "-l", "app=web", "--field-selector=spec.nodeName=node-3")
                 .at("/items/0/metadata/name")

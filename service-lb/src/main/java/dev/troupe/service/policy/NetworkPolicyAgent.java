@@ -6,6 +6,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.Omissions;
@@ -189,6 +190,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         StoredObject pod = parts.feed()
                 .find(admit.pod())
                 .filter(found -> found.header().uid().equals(admit.uid()))
+                .or(() -> findByUid(admit))
                 .orElse(null);
         if (pod == null && complete) {
             // It was deleted meanwhile, and will not start.
@@ -200,6 +202,14 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             seen(pod);
         }
         waiting.add(admit.done());
+    }
+
+    /** A static pod has a key of its own in the feed, because another pod may have its name. */
+    private Optional<StoredObject> findByUid(Admit admit) {
+        FeedFilter filter = FeedFilter.of(Resources.PODS)
+                .onNode(parts.node())
+                .matching(pod -> pod.header().uid().equals(admit.uid()));
+        return parts.feed().list(filter).objects().stream().findFirst();
     }
 
     private void apply() {

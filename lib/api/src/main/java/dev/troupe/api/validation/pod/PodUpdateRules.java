@@ -177,6 +177,7 @@ public final class PodUpdateRules {
 
     /** The {@code ephemeralcontainers} subresource, which may only add containers. */
     public static void ephemeralContainers(ObjectNode old, ObjectNode next, Errors errors) {
+        MirrorPodRules.ephemeralContainers(old, errors);
         Path path = Path.SPEC.child("ephemeralContainers");
         JsonNode after = Fields.list(Fields.object(next, "spec"), "ephemeralContainers");
         for (JsonNode existing : Fields.list(Fields.object(old, "spec"), "ephemeralContainers")) {

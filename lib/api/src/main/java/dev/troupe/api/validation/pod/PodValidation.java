@@ -32,6 +32,7 @@ public final class PodValidation implements KindValidation {
         if (!Fields.list(spec, "ephemeralContainers").isEmpty()) {
             errors.forbidden(Path.SPEC.child("ephemeralContainers"), "cannot be set on create");
         }
+        MirrorPodRules.create(pod, errors);
         boolean gated = !Fields.list(spec, "schedulingGates").isEmpty();
         if (gated && !Fields.text(spec, "nodeName").isEmpty()) {
             errors.forbidden(Path.SPEC.child("nodeName"), "cannot be set until all schedulingGates have been cleared");
@@ -40,11 +41,13 @@ public final class PodValidation implements KindValidation {
 
     @Override
     public void update(ObjectNode old, ObjectNode next, Errors errors) {
+        MirrorPodRules.update(old, next, errors);
         PodUpdateRules.check(old, next, errors);
     }
 
     @Override
     public void status(ObjectNode old, ObjectNode next, Errors errors) {
+        MirrorPodRules.update(old, next, errors);
         PodStatusRules.check(old, next, errors);
     }
 
