@@ -41,8 +41,6 @@ public final class NodeVolumes implements VolumeManager {
     private static final Logger LOG = LoggerFactory.getLogger(NodeVolumes.class);
     private static final int EVERYBODY = 0777;
     /** As in /tmp, users delete only their own files. */
-    private static final int STICKY = 01000;
-
     private static final String IMAGES = "kubernetes.io~image";
 
     /** How long a pod waits for the update of a volume that it can use already. */
@@ -165,7 +163,8 @@ public final class NodeVolumes implements VolumeManager {
 
     private Path mount(VolumeSpec volume, Pod pod, Path folder, @Nullable Long group) throws IOException {
         return switch (volume) {
-            case VolumeSpec.EmptyFolder empty -> emptyDir(empty, folder, group);
+            case VolumeSpec.EmptyFolder empty -> new EmptyDirs(mounts, folder, group).create(empty);
+            case VolumeSpec.HugePages pages -> new EmptyDirs(mounts, folder, group).create(pages);
             case VolumeSpec.HostPlace asked -> {
                 Path path = csi.paths().real(asked.path().toString());
                 yield hostPath(new VolumeSpec.HostPlace(asked.name(), path, asked.type()));
@@ -204,7 +203,10 @@ public final class NodeVolumes implements VolumeManager {
             case VolumeSpec.Content content -> {
                 Path path = folder.resolve(content.plugin()).resolve(content.name());
                 if (!Files.isDirectory(path) || (content.inMemory() && isNoMount(path))) {
-                    create(path, content.inMemory(), 0, Mounts.Purpose.CONTENT);
+                    Files.createDirectories(path);
+                    if (content.inMemory()) {
+                        mounts.mountTmpfs(path, 0, Mounts.Purpose.CONTENT);
+                    }
                     VolumeOwnership.setMode(path, EVERYBODY);
                     if (group != null) {
                         VolumeOwnership.giveToGroup(path, group, true);
@@ -216,31 +218,12 @@ public final class NodeVolumes implements VolumeManager {
         };
     }
 
-    private Path emptyDir(VolumeSpec.EmptyFolder empty, Path folder, @Nullable Long group) throws IOException {
-        Path path = folder.resolve("kubernetes.io~empty-dir").resolve(empty.name());
-        if (!Files.isDirectory(path) || (empty.inMemory() && isNoMount(path))) {
-            create(path, empty.inMemory(), empty.sizeBytes(), Mounts.Purpose.SCRATCH);
-            VolumeOwnership.setMode(path, empty.inMemory() ? EVERYBODY | STICKY : EVERYBODY);
-            if (group != null) {
-                VolumeOwnership.giveToGroup(path, group, false);
-            }
-        }
-        return path;
-    }
-
     private static Path hostPath(VolumeSpec.HostPlace place) throws IOException {
         String complaint = HostPathVolumes.check(place);
         if (!complaint.isEmpty()) {
             throw new IOException(complaint);
         }
         return place.path();
-    }
-
-    private void create(Path path, boolean inMemory, long sizeBytes, Mounts.Purpose purpose) throws IOException {
-        Files.createDirectories(path);
-        if (inMemory) {
-            mounts.mountTmpfs(path, sizeBytes, purpose);
-        }
     }
 
     private boolean isNoMount(Path path) throws IOException {
@@ -256,6 +239,11 @@ public final class NodeVolumes implements VolumeManager {
                 desired.getFirst().podUid(),
                 desired.getFirst().container(),
                 () -> desired.stream().map(this::mountPart).toList());
+    }
+
+    @Override
+    public Optional<byte[]> readFile(Path volume, String path, int mostBytes) throws IOException {
+        return VolumeFiles.read(mounts, volume, path, mostBytes);
     }
 
     private Path mountPart(VolumePart part) {

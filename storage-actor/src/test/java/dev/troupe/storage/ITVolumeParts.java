@@ -157,6 +157,11 @@ class ITVolumeParts {
         }
 
         @Override
+        public void mountHugePages(Path target, long pageBytes) {
+            throw new AssertionError("parts need no huge pages");
+        }
+
+        @Override
         public void mountNetwork(String source, Path target, List<String> options) {
             throw new UnsupportedOperationException();
         }

@@ -2,6 +2,7 @@ package dev.troupe.apiserver.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodSpecView;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
@@ -38,12 +39,16 @@ record ContainerRun(String container, int attempt, JsonNode end) {
 
     /** For each container that was restarted or is about to be, the run before that. */
     static List<ContainerRun> restarted(StoredObject pod) {
-        boolean goesOn =
-                !PodPhases.finished(pod) && !pod.asPod().spec().restartPolicy().equals("Never");
+        PodSpecView spec = pod.asPod().spec();
         return statuses(pod)
                 .map(status -> {
                     JsonNode state = status.path("state");
-                    return goesOn && state.path("terminated").path("exitCode").asInt() != 0
+                    int exitCode = state.path("terminated").path("exitCode").asInt();
+                    boolean goesOn = !PodPhases.finished(pod)
+                            && spec.allContainers().stream()
+                                    .anyMatch(container -> container.name().equals(Json.text(status, "name"))
+                                            && container.restartsAfter(exitCode, spec.restartPolicy()));
+                    return goesOn && exitCode != 0
                             ? of(status, state, 0)
                             // A container that waits for its restart has not counted it yet.
                             : of(status, status.path("lastState"), state.has("waiting") ? 0 : 1);

@@ -48,32 +48,32 @@ public sealed interface DesiredPodState {
         if (workerState.rejection() != null
                 || ended != null
                 || Pods.hasTerminalPhase(pod)
-                || hasFinished(pod, observed)) {
+                || hasFinished(pod, Round.of(pod, observed, workerState))) {
             return new End(false, since.plusSeconds(Pods.graceSeconds(pod)));
         }
         return new Run();
     }
 
-    /** Whether no container will run again, by the pod's restart policy. */
-    static boolean hasFinished(Pod pod, ObservedPodState observed) {
+    /** Whether no container will run again, by the restart policies and rules. */
+    static boolean hasFinished(Pod pod, Round round) {
         List<Container> containers = pod.getSpec().getContainers();
-        return initFailed(pod, observed)
-                || (!containers.isEmpty() && containers.stream().allMatch(c -> isOver(pod, c, observed)));
+        return initFailed(pod, round)
+                || (!containers.isEmpty() && containers.stream().allMatch(c -> isOver(pod, c, round)));
     }
 
-    private static boolean isOver(Pod pod, Container container, ObservedPodState observed) {
-        return observed.latest(container.getName())
-                .map(i -> i.exited() && !Pods.restarts(pod, container, i.exitCode()))
-                .orElseGet(() -> Pods.hasRun(Pods.statusOf(pod, container.getName()))
-                        && !Pods.restarts(pod, container, ContainerStatuses.LOST_EXIT_CODE));
+    private static boolean isOver(Pod pod, Container container, Round round) {
+        return !round.isBehind(container)
+                && round.latest(container)
+                        .map(i -> i.exited() && !Pods.restarts(pod, container, i.exitCode()))
+                        .orElseGet(() -> Pods.hasRun(Pods.statusOf(pod, container.getName()))
+                                && !Pods.restarts(pod, container, ContainerStatuses.LOST_EXIT_CODE));
     }
 
-    private static boolean initFailed(Pod pod, ObservedPodState observed) {
-        return Pods.restartPolicy(pod).equals("Never")
-                && pod.getSpec().getInitContainers().stream()
-                        .filter(c -> !Pods.isSidecar(c))
-                        .anyMatch(c -> observed.latest(c.getName())
-                                .map(i -> i.exited() && i.exitCode() != 0)
-                                .orElse(false));
+    private static boolean initFailed(Pod pod, Round round) {
+        return pod.getSpec().getInitContainers().stream()
+                .filter(c -> !Pods.isSidecar(c))
+                .anyMatch(c -> round.latest(c)
+                        .map(i -> i.exited() && i.exitCode() != 0 && !Pods.restarts(pod, c, i.exitCode()))
+                        .orElse(false));
     }
 }

@@ -57,6 +57,7 @@ public record ObservedPodState(List<Sandbox> sandboxes, List<Instance> instances
      * @param finishedAt null until it has ended
      * @param message the termination message; empty for none
      * @param logPath absolute
+     * @param round see {@link Round}
      */
     public record Instance(
             String id,
@@ -73,7 +74,29 @@ public record ObservedPodState(List<Sandbox> sandboxes, List<Instance> instances
             int exitCode,
             String reason,
             String message,
-            String logPath) {
+            String logPath,
+            int round) {
+
+        /** The same instance as one of another round. */
+        public Instance inRound(int other) {
+            return new Instance(
+                    id,
+                    sandboxId,
+                    container,
+                    attempt,
+                    phase,
+                    specHash,
+                    image,
+                    imageId,
+                    createdAt,
+                    startedAt,
+                    finishedAt,
+                    exitCode,
+                    reason,
+                    message,
+                    logPath,
+                    other);
+        }
 
         public boolean running() {
             return phase == Phase.RUNNING;

@@ -100,13 +100,21 @@ public sealed interface PodAction {
      * Creates and starts a container.
      *
      * @param backOff the back-off to store for its next failure; null if this is no restart
+     * @param round see {@link Round}
      */
     record StartContainer(
             String container,
             int attempt,
             String sandboxId,
             String imageRef,
-            @Nullable BackOffEntry backOff) implements PodAction {
+            @Nullable BackOffEntry backOff,
+            int round) implements PodAction {
+        /** A start in the first round, the only one of most pods. */
+        public StartContainer(
+                String container, int attempt, String sandboxId, String imageRef, @Nullable BackOffEntry backOff) {
+            this(container, attempt, sandboxId, imageRef, backOff, 0);
+        }
+
         @Override
         public String key() {
             return startKey(container);

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.node.plan.node.ShutdownSettings;
+import dev.troupe.node.plan.status.ContainerStatuses;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.Set;
@@ -31,7 +32,8 @@ public record PodShutdown(boolean forGood, Instant drainUntil, Instant deadline)
         boolean replaced = pod.getMetadata().getOwnerReferences().stream()
                 .anyMatch(owner -> Pods.isTrue(owner.getController()) && REPLACING.contains(owner.getKind()));
         return replaced
-                || (Pods.restartPolicy(pod).equals("Never")
+                || (pod.getSpec().getContainers().stream()
+                                .noneMatch(container -> Pods.restarts(pod, container, ContainerStatuses.LOST_EXIT_CODE))
                         && Pods.allContainers(pod).stream()
                                 .anyMatch(container -> Pods.hasRun(Pods.statusOf(pod, container.getName()))));
     }

@@ -109,17 +109,17 @@ public final class Pods {
                 && !status.getContainerID().isEmpty();
     }
 
-    public static String restartPolicy(Pod pod) {
+    private static String restartPolicy(Pod pod) {
         String policy = pod.getSpec().getRestartPolicy();
         return policy == null ? "Always" : policy;
     }
 
-    /** Whether a container with this exit code is restarted. */
+    /** Whether a container with this exit code is restarted: by its rules, else by its own policy, else by the pod's. */
     public static boolean restarts(Pod pod, Container container, int exitCode) {
-        if (isSidecar(container)) {
+        if (RestartRules.match(container, exitCode)) {
             return true;
         }
-        return switch (restartPolicy(pod)) {
+        return switch (container.getRestartPolicy() == null ? restartPolicy(pod) : container.getRestartPolicy()) {
             case "Never" -> false;
             case "OnFailure" -> exitCode != 0;
             default -> true;

@@ -28,7 +28,10 @@ public final class RestartBackOff {
     public static @Nullable Instant crashLoopUntil(
             Pod pod, Container container, ObservedPodState observed, PodWorkerState workerState, Instant now) {
         Instance last = observed.latest(container.getName()).orElse(null);
-        if (last == null || !last.exited() || !Pods.restarts(pod, container, last.exitCode())) {
+        if (last == null
+                || !last.exited()
+                || !Pods.restarts(pod, container, last.exitCode())
+                || followsOthers(pod, container, observed, workerState)) {
             return null;
         }
         Instant until = BackOffEntry.notBefore(workerState.restarts().get(container.getName()), finishedAt(last));
@@ -37,7 +40,10 @@ public final class RestartBackOff {
 
     /** The back-off to store when the container is started now; null if it has not ended before. */
     static @Nullable BackOffEntry backOffAfterStart(
-            Container container, ObservedPodState observed, PodWorkerState workerState, Instant now) {
+            Pod pod, Container container, ObservedPodState observed, PodWorkerState workerState, Instant now) {
+        if (followsOthers(pod, container, observed, workerState)) {
+            return null;
+        }
         Optional<Instance> last = observed.latest(container.getName()).filter(Instance::exited);
         return last.map(instance ->
                         BackOffEntry.next(workerState.restarts().get(container.getName()), finishedAt(instance), now))
@@ -52,6 +58,15 @@ public final class RestartBackOff {
         }
         ContainerStatus status = Pods.statusOf(pod, container.getName());
         return status != null && Pods.hasRun(status) ? status.getRestartCount() + 1 : 0;
+    }
+
+    /** Whether it restarts only because all containers do: then it has not crashed. */
+    private static boolean followsOthers(
+            Pod pod, Container container, ObservedPodState observed, PodWorkerState workerState) {
+        return Round.of(pod, observed, workerState).isBehind(container)
+                && observed.latest(container.getName())
+                        .filter(last -> RestartRules.restartAll(container, last.exitCode()))
+                        .isEmpty();
     }
 
     private static Instant finishedAt(Instance instance) {

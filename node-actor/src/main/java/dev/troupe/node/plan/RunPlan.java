@@ -23,6 +23,7 @@ final class RunPlan {
     private final PodWorkerState workerState;
     private final Instant now;
     private final Plan.Draft draft;
+    private final Round round;
 
     RunPlan(Pod pod, ObservedPodState observed, PodWorkerState workerState, Instant now) {
         this.pod = pod;
@@ -30,6 +31,7 @@ final class RunPlan {
         this.workerState = workerState;
         this.now = now;
         this.draft = new Plan.Draft(workerState, now);
+        this.round = Round.of(pod, observed, workerState);
     }
 
     Plan plan() {
@@ -108,7 +110,7 @@ final class RunPlan {
     private void start(Optional<Sandbox> sandbox) {
         boolean starting = workerState.inFlight().stream()
                 .anyMatch(key -> key.startsWith(PodAction.startKey("")) || key.startsWith(PodAction.hookKey("")));
-        for (Container container : StartOrder.due(pod, observed, workerState)) {
+        for (Container container : StartOrder.due(pod, observed, workerState, round)) {
             @Nullable Instant after = RestartBackOff.blockedUntil(pod, container, observed, workerState, now);
             if (after != null) {
                 draft.wake(after);
@@ -122,7 +124,8 @@ final class RunPlan {
                         attempt,
                         sandbox.get().id(),
                         imageRef,
-                        RestartBackOff.backOffAfterStart(container, observed, workerState, now)));
+                        RestartBackOff.backOffAfterStart(pod, container, observed, workerState, now),
+                        round.number()));
                 starting = true;
             }
         }
@@ -153,6 +156,15 @@ final class RunPlan {
             return;
         }
         if (workerState.inFlight().stream().anyMatch(key -> key.startsWith(PodAction.killPrefix(instance.id())))) {
+            return;
+        }
+        if (round.isBehind(container)) {
+            String why = round.cause()
+                    .map(cause -> "Container " + cause.container() + " exited with code " + cause.exitCode() + ", all")
+                    .orElse("All");
+            // As in a kubelet: without grace period and preStop hook.
+            draft.add(new PodAction.KillContainer(
+                    container.getName(), instance.id(), now, false, why + " containers will be restarted"));
             return;
         }
         long graceSeconds = Pods.graceSeconds(pod);

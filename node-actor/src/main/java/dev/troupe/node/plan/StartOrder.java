@@ -18,15 +18,18 @@ final class StartOrder {
     private StartOrder() {}
 
     /** The containers to start now, in order, including those that wait for an image or a back-off. */
-    static List<Container> due(Pod pod, ObservedPodState observed, PodWorkerState workerState) {
+    static List<Container> due(Pod pod, ObservedPodState observed, PodWorkerState workerState, Round round) {
+        if (round.isBlocked()) {
+            return List.of();
+        }
         List<Container> due = new ArrayList<>();
         String sandboxId =
                 observed.readySandbox().map(ObservedPodState.Sandbox::id).orElse("");
-        boolean initialized = isInitialized(pod, observed, sandboxId);
-        boolean open = addInit(pod, observed, workerState, sandboxId, initialized, due);
+        boolean initialized = isInitialized(pod, round, sandboxId);
+        boolean open = addInit(pod, round, workerState, sandboxId, initialized, due);
         if (open) {
             for (Container container : pod.getSpec().getContainers()) {
-                if (shouldStart(pod, container, observed)) {
+                if (shouldStart(pod, container, round)) {
                     due.add(container);
                 }
             }
@@ -42,10 +45,10 @@ final class StartOrder {
         return due;
     }
 
-    /** Whether the ordinary containers have started in this sandbox: then the init containers are complete. */
-    static boolean isInitialized(Pod pod, ObservedPodState observed, String sandboxId) {
+    /** Whether the ordinary containers have started in this sandbox and round: then the init containers are complete. */
+    private static boolean isInitialized(Pod pod, Round round, String sandboxId) {
         return pod.getSpec().getContainers().stream()
-                .anyMatch(c -> observed.latest(c.getName())
+                .anyMatch(c -> round.latest(c)
                         .filter(i -> i.sandboxId().equals(sandboxId))
                         .isPresent());
     }
@@ -53,7 +56,7 @@ final class StartOrder {
     /** Adds the next init container; true if the ordinary containers may start. */
     private static boolean addInit(
             Pod pod,
-            ObservedPodState observed,
+            Round round,
             PodWorkerState workerState,
             String sandboxId,
             boolean initialized,
@@ -62,7 +65,7 @@ final class StartOrder {
         for (int i = 0; i < init.size(); i++) {
             Container container = init.get(i);
             @Nullable
-            Instance instance = observed.latest(container.getName())
+            Instance instance = round.latest(container)
                     .filter(found -> found.sandboxId().equals(sandboxId))
                     .orElse(null);
             boolean passed;
@@ -72,7 +75,7 @@ final class StartOrder {
                 }
                 passed = instance != null && instance.running() && hasStarted(instance, workerState, container);
             } else {
-                passed = laterHasRun(init.subList(i + 1, init.size()), observed, sandboxId)
+                passed = laterHasRun(init.subList(i + 1, init.size()), round, sandboxId)
                         || (instance != null && instance.succeeded());
                 if (!passed && !initialized && (instance == null || instance.exited())) {
                     due.add(container);
@@ -91,19 +94,22 @@ final class StartOrder {
                 && (verdict == null ? container.getStartupProbe() == null : verdict.started());
     }
 
-    private static boolean laterHasRun(List<Container> later, ObservedPodState observed, String sandboxId) {
+    private static boolean laterHasRun(List<Container> later, Round round, String sandboxId) {
         return later.stream()
-                .map(c -> observed.latest(c.getName()))
+                .map(round::latest)
                 .flatMap(Optional::stream)
                 .anyMatch(i -> i.sandboxId().equals(sandboxId));
     }
 
-    private static boolean shouldStart(Pod pod, Container container, ObservedPodState observed) {
-        Instance last = observed.latest(container.getName()).orElse(null);
+    private static boolean shouldStart(Pod pod, Container container, Round round) {
+        Instance last = round.latest(container).orElse(null);
         if (last != null) {
-            return last.exited() && Pods.restarts(pod, container, last.exitCode());
+            return last.exited()
+                    && Pods.restarts(pod, container, last.exitCode())
+                    && !RestartRules.restartAll(container, last.exitCode());
         }
-        return !Pods.hasRun(Pods.statusOf(pod, container.getName()))
+        return round.isBehind(container)
+                || !Pods.hasRun(Pods.statusOf(pod, container.getName()))
                 || Pods.restarts(pod, container, ContainerStatuses.LOST_EXIT_CODE);
     }
 }

@@ -8,6 +8,7 @@ import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.ConfigFailure;
 import dev.troupe.node.plan.config.ContainerPlan;
+import dev.troupe.node.plan.config.EnvFiles;
 import dev.troupe.node.plan.config.HostsFile;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.plan.config.SubPaths;
@@ -96,7 +97,8 @@ final class ContainerSteps {
             ObservedPodState observed,
             Map<String, Path> mounted,
             PodEvents events) {
-        ContainerPlan plan = new ContainerPlan(withGroupsOfVolumes(pod), node, objects, cgroups.oomVictims());
+        ContainerPlan plan = new ContainerPlan(
+                withGroupsOfVolumes(pod), node, objects, cgroups.oomVictims(), files(mounted), step.round());
         List<String> addresses =
                 observed.readySandbox().map(ObservedPodState.Sandbox::addresses).orElse(List.of());
         List<String> shown = addresses.isEmpty() ? node.addresses() : addresses;
@@ -161,6 +163,14 @@ final class ContainerSteps {
             }
             return config;
         });
+    }
+
+    /** A volume that no container mounts has no files. */
+    private EnvFiles.Source files(Map<String, Path> mounted) {
+        return (volume, path) -> {
+            Path root = mounted.get(volume);
+            return root == null ? Optional.empty() : volumes.readFile(root, path, EnvFiles.MOST_BYTES);
+        };
     }
 
     private Pod withGroupsOfVolumes(Pod pod) {

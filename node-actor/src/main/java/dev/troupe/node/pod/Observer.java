@@ -132,7 +132,8 @@ final class Observer {
                 status.exitCode(),
                 status.state() == ContainerState.UNKNOWN ? ObservedPodState.LOST_TRACK : status.reason(),
                 status.state() == ContainerState.EXITED ? TerminationMessage.of(status) : "",
-                status.logPath());
+                status.logPath(),
+                Integer.parseInt(status.annotations().getOrDefault(Labels.ROUND, "0")));
     }
 
     private static ObservedPodState.Phase phase(ContainerState state) {

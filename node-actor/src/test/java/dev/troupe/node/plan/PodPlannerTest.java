@@ -192,7 +192,8 @@ class PodPlannerTest {
                 i.exitCode(),
                 i.reason(),
                 i.message(),
-                i.logPath()));
+                i.logPath(),
+                0));
         scene.stoppedSandboxes.add("sandbox-0");
         assertThat(scene.steps()).containsExactly(new PodAction.RemoveSandbox("sandbox-0"));
     }

@@ -122,7 +122,8 @@ public final class Scene {
                 exitCode,
                 reason,
                 "",
-                "/logs/" + container + "/" + attempt + ".log"));
+                "/logs/" + container + "/" + attempt + ".log",
+                0));
         return this;
     }
 

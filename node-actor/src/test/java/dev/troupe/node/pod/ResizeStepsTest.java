@@ -68,7 +68,8 @@ class ResizeStepsTest {
                 0,
                 "",
                 "",
-                "");
+                "",
+                0);
         return new ObservedPodState(List.of(), List.of(main));
     }
 

@@ -53,6 +53,11 @@ public final class LinuxMounts implements Mounts {
         Libc.check(result, "mount tmpfs on " + target);
     }
 
+    @Override
+    public void mountHugePages(Path target, long pageBytes) throws IOException {
+        Libc.check(mount("nodev", target, "hugetlbfs", 0, "pagesize=" + pageBytes), "mount hugetlbfs on " + target);
+    }
+
     /** The program resolves the server's name and negotiates the version; the kernel does neither. */
     @Override
     public void mountNetwork(String source, Path target, List<String> options) throws IOException {

@@ -129,6 +129,9 @@ public final class VolumePlan {
     }
 
     private VolumeSpec emptyDir(String name, EmptyDirVolumeSource source) {
+        if (source.getMedium() != null && HugePageMedium.is(source.getMedium())) {
+            return new VolumeSpec.HugePages(name, HugePageMedium.pageBytes(source.getMedium(), pod));
+        }
         boolean inMemory = "Memory".equals(source.getMedium());
         if (!inMemory && source.getMedium() != null && !source.getMedium().isEmpty()) {
             throw new ContentFailure("unknown storage medium \"" + source.getMedium() + "\"");

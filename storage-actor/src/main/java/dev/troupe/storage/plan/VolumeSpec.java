@@ -21,6 +21,9 @@ public sealed interface VolumeSpec {
      */
     record EmptyFolder(String name, boolean inMemory, long sizeBytes) implements VolumeSpec {}
 
+    /** An empty folder whose files consist of huge pages of this size. */
+    record HugePages(String name, long pageBytes) implements VolumeSpec {}
+
     /**
      * A path on the host.
      *

@@ -22,6 +22,9 @@ public interface Mounts {
      */
     void mountTmpfs(Path target, long sizeBytes, Purpose purpose) throws IOException;
 
+    /** Mounts a file system whose files consist of huge pages of this size. */
+    void mountHugePages(Path target, long pageBytes) throws IOException;
+
     /**
      * Mounts an NFS export.
      *
@@ -42,6 +45,9 @@ public interface Mounts {
     interface OpenFile extends AutoCloseable {
         /** A path to it that is valid while it is open. */
         Path path();
+
+        /** The first bytes of a regular file. Fails, and does not wait, if a process has a lease on it. */
+        byte[] read(int mostBytes) throws IOException;
 
         @Override
         void close();

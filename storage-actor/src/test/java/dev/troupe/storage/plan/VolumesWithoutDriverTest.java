@@ -58,8 +58,8 @@ class VolumesWithoutDriverTest {
     }
 
     @Test
-    void ofHugePages() throws IOException {
-        assertThat(listed("core.v1.EmptyDirVolumeSource")).containsExactly("medium");
-        assertFails("\"emptyDir\":{\"medium\":\"HugePages\"}", "unknown storage medium \"HugePages\"");
+    void ofHugePagesThatThePodDoesNotRequest() {
+        assertFails("\"emptyDir\":{\"medium\":\"HugePages\"}", "there is no resource request for huge pages");
+        assertFails("\"emptyDir\":{\"medium\":\"Tape\"}", "unknown storage medium \"Tape\"");
     }
 }

@@ -35,7 +35,7 @@ public final class Validation {
         rules.content(object, errors);
         rules.create(object, errors);
         errors.addAll(ProfileAnnotations.check(kind, object));
-        errors.addAll(UnsupportedFields.check(kind, object));
+
         return errors.toList();
     }
 
@@ -51,7 +51,7 @@ public final class Validation {
         rules.content(next, errors);
         rules.update(old, next, errors);
         errors.addAll(ProfileAnnotations.added(kind, old, next));
-        errors.addAll(UnsupportedFields.added(kind, old, next));
+
         return errors.toList();
     }
 

@@ -21,6 +21,27 @@ public final class ContainerView {
         return Json.text(tree, "restartPolicy").equals("Always");
     }
 
+    /** Whether it runs again after this exit code: by its rules, else by its own policy, else by the pod's. */
+    public boolean restartsAfter(int exitCode, String podPolicy) {
+        for (JsonNode rule : tree.path("restartPolicyRules")) {
+            JsonNode codes = rule.path("exitCodes");
+            boolean listed = codes.path("values").valueStream().anyMatch(code -> code.asInt() == exitCode);
+            if (listed == Json.text(codes, "operator").equals("In")) {
+                return true;
+            }
+        }
+        String own = Json.text(tree, "restartPolicy");
+        String policy = own.isEmpty() ? podPolicy : own;
+        return !policy.equals("Never") && (exitCode != 0 || !policy.equals("OnFailure"));
+    }
+
+    /** Whether one of its rules restarts all containers of the pod. */
+    public boolean canRestartAll() {
+        return tree.path("restartPolicyRules")
+                .valueStream()
+                .anyMatch(rule -> Json.text(rule, "action").equals("RestartAllContainers"));
+    }
+
     public List<ContainerPortView> ports() {
         return ViewFields.list(tree.path("ports"), ContainerPortView::new);
     }

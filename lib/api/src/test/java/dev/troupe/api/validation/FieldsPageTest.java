@@ -26,22 +26,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The manual's page of fields is complete, and the fields that it lists as refused are refused. */
+/** The manual's page of fields is complete, and the fields that it lists as left out are left out. */
 class FieldsPageTest {
     private static final Pattern EXCEPTION =
-            Pattern.compile("\\| `([\\w.]+)`: ([\\w, ]+) \\| (refused|left out|not started|no effect) \\| .+ \\|");
+            Pattern.compile("\\| `([\\w.]+)`: ([\\w, ]+) \\| (left out|not started|no effect) \\| .+ \\|");
     private static final Pattern DONE = Pattern.compile("- `([\\w.]+)`: (.+)");
     private static final Set<String> NOT_SPEC = Set.of("apiVersion", "kind", "metadata", "status");
-
-    /** A pod's spec, or a part of its container, with the field. */
-    private static final Map<String, String> REFUSED = Map.ofEntries(
-            Map.entry("core.v1.Container.restartPolicyRules", "container: {restartPolicyRules: [{action: Restart}]}"),
-            Map.entry(
-                    "core.v1.EnvVarSource.fileKeyRef",
-                    "container: {env: [{name: A, valueFrom: {fileKeyRef: {key: a}}}]}"),
-            Map.entry(
-                    "core.v1.EphemeralContainer.restartPolicyRules",
-                    "ephemeralContainers: [{name: e, image: x, restartPolicyRules: [{action: Restart}]}]"));
 
     /** A resource, and the spec of an object with the field. */
     private static final Map<String, Map.Entry<String, String>> LEFT_OUT = Map.ofEntries(
@@ -126,15 +116,6 @@ class FieldsPageTest {
                 .as("missing")
                 .isEmpty();
         assertThat(fields()).containsAll(ALL);
-    }
-
-    @Test
-    void whatIsToBeRefusedIs() {
-        assertThat(REFUSED.keySet()).isEqualTo(listed("refused"));
-        REFUSED.forEach((field, spec) -> {
-            String name = field.substring(field.lastIndexOf('.') + 1);
-            assertThat(Manifests.create(pod(spec))).as(field).anyMatch(message -> message.contains(name));
-        });
     }
 
     private static Set<String> listed(String support) {

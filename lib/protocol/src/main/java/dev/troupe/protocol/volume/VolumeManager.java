@@ -1,9 +1,11 @@
 package dev.troupe.protocol.volume;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Mounts and unmounts a pod's volumes on this node. Both operations are idempotent. */
@@ -29,6 +31,17 @@ public interface VolumeManager {
      * Creates missing directories. Completes with the paths in the same order; fails with {@link VolumeFailure}.
      */
     CompletionStage<List<Path>> mountParts(List<VolumePart> parts);
+
+    /**
+     * Reads a file that a container has written. Links lead nowhere outside the volume. Blocks, but never waits for a
+     * container. Empty if there is no such file, as in all volumes that are only simulated.
+     *
+     * @param volume a path from {@link #mount}
+     * @throws IOException if it is no regular file, or larger than {@code mostBytes}
+     */
+    default Optional<byte[]> readFile(Path volume, String path, int mostBytes) throws IOException {
+        return Optional.empty();
+    }
 
     /** The further groups that the mounted volumes of a pod give its containers. */
     default List<Long> groups(String podUid) {

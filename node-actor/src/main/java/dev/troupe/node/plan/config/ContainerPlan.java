@@ -33,12 +33,23 @@ public final class ContainerPlan {
     private final NodeContext node;
     private final ObjectLookup objects;
     private final OomVictims oomVictims;
+    private final EnvFiles.Source files;
+    private final int round;
 
+    /** For a pod without files for variables, in its first round. */
     public ContainerPlan(Pod pod, NodeContext node, ObjectLookup objects, OomVictims oomVictims) {
+        this(pod, node, objects, oomVictims, EnvFiles.Source.NONE, 0);
+    }
+
+    /** @param round how often all containers of the pod have been restarted */
+    public ContainerPlan(
+            Pod pod, NodeContext node, ObjectLookup objects, OomVictims oomVictims, EnvFiles.Source files, int round) {
         this.pod = pod;
         this.node = node;
         this.objects = objects;
         this.oomVictims = oomVictims;
+        this.files = files;
+        this.round = round;
     }
 
     /**
@@ -61,7 +72,8 @@ public final class ContainerPlan {
                         container,
                         objects,
                         new PodFields.Addresses(addresses, node.addresses()),
-                        node.allocatable())
+                        node.allocatable(),
+                        files)
                 .resolve();
         return new ContainerConfig(
                 container.getName(),
@@ -242,6 +254,9 @@ public final class ContainerPlan {
         annotations.put(Labels.GRACE_PERIOD_SECONDS, Long.toString(Pods.graceSeconds(pod)));
         if (container.getLifecycle() != null && container.getLifecycle().getPreStop() != null) {
             annotations.put(Labels.PRE_STOP, preStop(container));
+        }
+        if (round > 0) {
+            annotations.put(Labels.ROUND, Integer.toString(round));
         }
         if (Pods.isCritical(pod)) {
             annotations.put(Labels.CRITICAL, "true");

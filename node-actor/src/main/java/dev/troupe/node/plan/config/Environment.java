@@ -28,18 +28,21 @@ final class Environment {
     private final ObjectLookup objects;
     private final PodFields.Addresses addresses;
     private final Map<String, Quantity> allocatable;
+    private final EnvFiles files;
 
     Environment(
             Pod pod,
             Container container,
             ObjectLookup objects,
             PodFields.Addresses addresses,
-            Map<String, Quantity> allocatable) {
+            Map<String, Quantity> allocatable,
+            EnvFiles.Source files) {
         this.pod = pod;
         this.container = container;
         this.objects = objects;
         this.addresses = addresses;
         this.allocatable = allocatable;
+        this.files = new EnvFiles(files);
     }
 
     /**
@@ -95,6 +98,9 @@ final class Environment {
             }
         } catch (IllegalArgumentException e) {
             throw new ConfigFailure(Failures.text(e));
+        }
+        if (from.getFileKeyRef() != null) {
+            return files.value(from.getFileKeyRef());
         }
         if (from.getConfigMapKeyRef() != null) {
             return configMapKey(from.getConfigMapKeyRef());

@@ -32,5 +32,8 @@ public final class Labels {
     /** On an init container that must end before the next container starts. */
     public static final String INIT = "dev.troupe.init";
 
+    /** How often all containers of the pod had been restarted before this one started; missing for never. */
+    public static final String ROUND = "dev.troupe.round";
+
     private Labels() {}
 }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Limits a pod's use of the node's disk, by {@code emptyDir.sizeLimit} and limits of ephemeral-storage. */
@@ -34,7 +35,8 @@ public final class LocalStorage {
     public static List<Volume> volumes(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEmptyDir() != null
-                        && !"Memory".equals(volume.getEmptyDir().getMedium()))
+                        && Objects.toString(volume.getEmptyDir().getMedium(), "")
+                                .isEmpty())
                 .toList();
     }
 

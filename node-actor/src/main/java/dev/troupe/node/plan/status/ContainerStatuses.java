@@ -13,6 +13,7 @@ import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.Resizing;
 import dev.troupe.node.plan.RestartBackOff;
+import dev.troupe.node.plan.Round;
 import dev.troupe.node.plan.image.ImageVolumes;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -35,6 +36,7 @@ public final class ContainerStatuses {
     private final boolean running;
     private final PodStatusPlan.Host host;
     private final Instant now;
+    private final Round round;
 
     /**
      * @param current the status that the API has
@@ -55,6 +57,7 @@ public final class ContainerStatuses {
         this.running = running;
         this.host = host;
         this.now = now;
+        this.round = Round.of(pod, observed, workerState);
     }
 
     ArrayNode init() {
@@ -70,6 +73,11 @@ public final class ContainerStatuses {
                 .map(Pods::asContainer)
                 .toList();
         return of(containers, "ephemeralContainerStatuses", false);
+    }
+
+    /** Whether all containers are being stopped, to start again. */
+    boolean areAllRestarting() {
+        return running && round.cause().isPresent();
     }
 
     private ArrayNode of(List<Container> containers, String field, boolean init) {
@@ -171,6 +179,9 @@ public final class ContainerStatuses {
 
     /** Whether a container that ended is shown as waiting for its next start. */
     private boolean isRestarting(Container container, Instance instance, JsonNode before) {
+        if (running && round.isBehind(container)) {
+            return true;
+        }
         if (!running || !willRunAgain(container, instance)) {
             return false;
         }
@@ -216,6 +227,9 @@ public final class ContainerStatuses {
             waiting.put("reason", "CrashLoopBackOff");
         } else if (failure != null) {
             waiting.put("message", failure.message()).put("reason", failure.reason());
+        } else if (round.isBehind(container)) {
+            waiting.put("message", "The container is removed because RestartAllContainers in place");
+            waiting.put("reason", "RestartingAllContainers");
         } else if (before.path("state").path("waiting") instanceof ObjectNode same
                 && workerState.busyStarting(name)
                 && !isImageTrouble(Json.text(same, "reason"))) {

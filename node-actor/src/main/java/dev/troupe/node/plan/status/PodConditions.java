@@ -81,6 +81,20 @@ final class PodConditions {
         set("DisruptionTarget", true, "TerminationByKubelet", message);
     }
 
+    /** Only pods with a rule that restarts all containers have this condition. */
+    void allRestarting(boolean restarting, String phase) {
+        String reason = switch (phase) {
+            case "Succeeded" -> "PodCompleted";
+            case "Failed" -> "PodFailed";
+            default -> restarting ? "RestartAllContainersStarted" : "";
+        };
+        set(
+                "AllContainersRestarting",
+                restarting,
+                reason,
+                restarting ? "container exited with restart policy rule" : "");
+    }
+
     private void over(String reason) {
         set("Ready", false, reason, "");
         set("ContainersReady", false, reason, "");

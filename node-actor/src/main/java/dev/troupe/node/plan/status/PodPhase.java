@@ -14,24 +14,28 @@ final class PodPhase {
 
     /** @param running whether the pod is to keep running */
     static String of(Pod pod, ArrayNode init, ArrayNode containers, boolean running) {
-        String policy = Pods.restartPolicy(pod);
-        if (initFailed(pod, init) && (policy.equals("Never") || !running)) {
+        if (initFailed(pod, init, running)) {
             return "Failed";
         }
         int waiting = 0;
         int live = 0;
         int stopped = 0;
         int succeeded = 0;
-        for (JsonNode status : containers) {
+        boolean goesOn = false;
+        for (int i = 0; i < containers.size(); i++) {
+            JsonNode status = containers.get(i);
             JsonNode state = status.path("state");
             if (state.has("running")) {
                 live++;
             } else if (state.has("terminated")) {
                 stopped++;
-                succeeded += state.path("terminated").path("exitCode").asInt() == 0 ? 1 : 0;
+                int exitCode = state.path("terminated").path("exitCode").asInt();
+                succeeded += exitCode == 0 ? 1 : 0;
+                goesOn |= Pods.restarts(pod, pod.getSpec().getContainers().get(i), exitCode);
             } else if (status.path("lastState").has("terminated")) {
                 // It waits for its restart: the pod has already been running.
                 stopped++;
+                goesOn = true;
             } else {
                 waiting++;
             }
@@ -45,16 +49,13 @@ final class PodPhase {
         if (stopped == 0) {
             return "Pending";
         }
-        if (policy.equals("Always") && running) {
+        if (goesOn && running) {
             return "Running";
         }
-        if (succeeded == stopped) {
-            return "Succeeded";
-        }
-        return policy.equals("Never") || !running ? "Failed" : "Running";
+        return succeeded == stopped ? "Succeeded" : "Failed";
     }
 
-    private static boolean initFailed(Pod pod, ArrayNode init) {
+    private static boolean initFailed(Pod pod, ArrayNode init, boolean running) {
         List<Container> containers = pod.getSpec().getInitContainers();
         for (int i = 0; i < containers.size(); i++) {
             int exitCode = init.get(i)
@@ -62,7 +63,9 @@ final class PodPhase {
                     .path("terminated")
                     .path("exitCode")
                     .asInt(0);
-            if (!Pods.isSidecar(containers.get(i)) && exitCode != 0) {
+            if (!Pods.isSidecar(containers.get(i))
+                    && exitCode != 0
+                    && !(running && Pods.restarts(pod, containers.get(i), exitCode))) {
                 return true;
             }
         }

@@ -10,6 +10,7 @@ import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.Resizing;
+import dev.troupe.node.plan.RestartRules;
 import dev.troupe.node.plan.node.NodeFeatures;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -80,6 +81,9 @@ public final class PodStatusPlan {
                 workerState.unmet(), Resizing.isUnderWay(pod, observed, workerState), workerState.resizeFailure());
         if (workerState.ended() != null && workerState.ended().disrupted()) {
             conditions.disrupted(workerState.ended().message());
+        }
+        if (RestartRules.canRestartAll(pod)) {
+            conditions.allRestarting(containers.areAllRestarting(), coming);
         }
         if (workerState.shutdown() != null) {
             conditions.nodeShutsDown();

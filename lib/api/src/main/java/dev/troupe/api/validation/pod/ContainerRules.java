@@ -25,7 +25,8 @@ final class ContainerRules {
             "startupProbe",
             "lifecycle",
             "resizePolicy",
-            "restartPolicy");
+            "restartPolicy",
+            "restartPolicyRules");
 
     private ContainerRules() {}
 
@@ -46,9 +47,7 @@ final class ContainerRules {
             common(container, pod, at, errors);
             uniqueName(container, names, at, errors);
             HandlerRules.check(container, pod, at, errors);
-            if (Fields.has(container, "restartPolicy")) {
-                errors.forbidden(at.child("restartPolicy"), "may not be set for non-init containers");
-            }
+            RestartRuleRules.check(container, at, errors);
         }
         Set<String> hostPorts = new HashSet<>();
         i = 0;
@@ -62,7 +61,7 @@ final class ContainerRules {
         for (JsonNode container : containers) {
             Path at = path.index(i++);
             common(container, pod, at, errors);
-            SecurityRules.choice(container, "restartPolicy", List.of("Always"), at, errors);
+            RestartRuleRules.check(container, at, errors);
             uniqueName(container, names, at, errors);
             // Init containers run one after another, so only ports of the same container can conflict; Kubernetes
             // counts them from 0.
@@ -134,7 +133,7 @@ final class ContainerRules {
             errors.notSupported(path.child("terminationMessagePolicy"), messages, MESSAGE_POLICIES);
         }
         PortRules.container(Fields.list(container, "ports"), path.child("ports"), errors);
-        EnvironmentRules.check(container, path, errors);
+        EnvironmentRules.check(container, pod, path, errors);
         MountRules.check(container, pod, path, errors);
         pullPolicy(Fields.text(container, "imagePullPolicy"), path.child("imagePullPolicy"), errors);
         ResourceRules.container(Fields.object(container, "resources"), pod.claims(), path.child("resources"), errors);

@@ -3,6 +3,7 @@ package dev.troupe.api.validation.pod;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
+import dev.troupe.api.validation.common.FilePaths;
 import dev.troupe.api.validation.common.NameRule;
 import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
@@ -13,7 +14,7 @@ final class EnvironmentRules {
 
     private EnvironmentRules() {}
 
-    static void check(JsonNode container, Path path, Errors errors) {
+    static void check(JsonNode container, PodScope pod, Path path, Errors errors) {
         int i = 0;
         for (JsonNode variable : Fields.list(container, "env")) {
             Path at = path.child("env").index(i++);
@@ -25,13 +26,13 @@ final class EnvironmentRules {
             }
             if (Fields.has(variable, "valueFrom")) {
                 boolean hasValue = !Fields.text(variable, "value").isEmpty();
-                source(variable.path("valueFrom"), hasValue, at.child("valueFrom"), errors);
+                source(variable.path("valueFrom"), hasValue, pod, at.child("valueFrom"), errors);
             }
         }
         from(Fields.list(container, "envFrom"), path.child("envFrom"), errors);
     }
 
-    private static void source(JsonNode source, boolean hasValue, Path path, Errors errors) {
+    private static void source(JsonNode source, boolean hasValue, PodScope pod, Path path, Errors errors) {
         int sources = 0;
         if (Fields.has(source, "fieldRef")) {
             sources++;
@@ -47,15 +48,43 @@ final class EnvironmentRules {
                 key(source.path(field), path.child(field), errors);
             }
         }
+        if (Fields.has(source, "fileKeyRef")) {
+            sources++;
+            file(source.path("fileKeyRef"), pod, path.child("fileKeyRef"), errors);
+        }
         if (sources == 0) {
             errors.invalid(
                     path,
                     "",
-                    "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
+                    "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`");
         } else if (hasValue) {
             errors.invalid(path, "", "may not be specified when `value` is not empty");
         } else if (sources > 1) {
             errors.invalid(path, "", ONE_FIELD);
+        }
+    }
+
+    private static void file(JsonNode reference, PodScope pod, Path path, Errors errors) {
+        String key = Fields.text(reference, "key");
+        if (key.isEmpty()) {
+            errors.required(path.child("key"));
+        } else {
+            errors.invalid(path.child("key"), key, Names.environmentVariable(key));
+        }
+        String name = Fields.text(reference, "volumeName");
+        JsonNode volume = pod.volumes().get(name);
+        if (name.isEmpty()) {
+            errors.required(path.child("volumeName"));
+        } else if (volume == null) {
+            errors.notFound(path.child("volumeName"), name);
+        } else if (!Fields.has(volume, "emptyDir")) {
+            errors.invalid(path.child("volumeName"), name, "referenced volume must be of type emptyDir");
+        }
+        String file = Fields.text(reference, "path");
+        if (file.isEmpty()) {
+            errors.required(path.child("path"));
+        } else {
+            FilePaths.noBacksteps(file, path.child("path"), errors);
         }
     }
 

@@ -8,7 +8,11 @@ import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.LabelRules;
 import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
+import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.PodSpecView;
+import dev.troupe.api.view.PodView;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Validates changes of a Pod's status. */
@@ -29,12 +33,13 @@ final class PodStatusRules {
         if (!quality.isEmpty() && !quality.equals(Fields.text(after, "qosClass"))) {
             errors.invalid(Path.STATUS.child("qosClass"), Fields.text(after, "qosClass"), Errors.IMMUTABLE);
         }
-        JsonNode spec = Fields.object(old, "spec");
-        String restart = Fields.text(spec, "restartPolicy");
-        transitions(before, after, "containerStatuses", restart, Set.of(), errors);
-        transitions(before, after, "initContainerStatuses", restart, sidecars(spec), errors);
-        transitions(before, after, "ephemeralContainerStatuses", "Never", Set.of(), errors);
-        ClaimStatusesRules.check(spec, before, after, errors);
+        PodSpecView spec = PodView.of(old).spec();
+        if (spec.allContainers().stream().noneMatch(ContainerView::canRestartAll)) {
+            transitions(before, after, "containerStatuses", spec.containers(), spec.restartPolicy(), errors);
+            transitions(before, after, "initContainerStatuses", spec.initContainers(), spec.restartPolicy(), errors);
+        }
+        transitions(before, after, "ephemeralContainerStatuses", List.of(), "Never", errors);
+        ClaimStatusesRules.check(Fields.object(old, "spec"), before, after, errors);
         addresses(after, "podIPs", errors);
         hostAddresses(after, errors);
     }
@@ -51,29 +56,21 @@ final class PodStatusRules {
         }
     }
 
-    private static Set<String> sidecars(JsonNode spec) {
-        Set<String> names = new HashSet<>();
-        for (JsonNode container : Fields.list(spec, "initContainers")) {
-            if (Fields.text(container, "restartPolicy").equals("Always")) {
-                names.add(Fields.text(container, "name"));
-            }
-        }
-        return names;
-    }
-
     /** A terminated container that must not be restarted cannot run again. */
     private static void transitions(
-            JsonNode before, JsonNode after, String list, String restart, Set<String> restartable, Errors errors) {
-        if (restart.equals("Always")) {
-            return;
-        }
+            JsonNode before,
+            JsonNode after,
+            String list,
+            List<ContainerView> containers,
+            String policy,
+            Errors errors) {
         int i = 0;
         for (JsonNode old : Fields.list(before, list)) {
             Path path = Path.STATUS.child(list).index(i++).child("state");
             JsonNode terminated = Fields.object(Fields.object(old, "state"), "terminated");
             String name = Fields.text(old, "name");
-            boolean mayRestart = Fields.number(terminated, "exitCode") != 0 && restart.equals("OnFailure");
-            if (terminated.isMissingNode() || mayRestart || restartable.contains(name)) {
+            int exitCode = (int) Fields.number(terminated, "exitCode");
+            if (terminated.isMissingNode() || mayRestart(containers, name, exitCode, policy)) {
                 continue;
             }
             for (JsonNode next : Fields.list(after, list)) {
@@ -83,6 +80,14 @@ final class PodStatusRules {
                 }
             }
         }
+    }
+
+    private static boolean mayRestart(List<ContainerView> containers, String name, int exitCode, String policy) {
+        return containers.stream()
+                .filter(container -> container.name().equals(name))
+                .findFirst()
+                .map(container -> container.restartsAfter(exitCode, policy))
+                .orElse(policy.equals("Always"));
     }
 
     private static void addresses(JsonNode status, String list, Errors errors) {

@@ -84,12 +84,10 @@ class ContainerRulesTest {
     }
 
     @Test
-    void letsOnlySidecarsHaveARestartPolicy() {
+    void letsContainersHaveARestartPolicy() {
         assertThat(podWith(INIT, "[{name: init, image: a, restartPolicy: Never}]"))
-                .containsExactly("spec.initContainers[0].restartPolicy: Unsupported value: \"Never\": supported values:"
-                        + " \"Always\"");
-        assertThat(podWith("/spec/containers/0/restartPolicy", "Always"))
-                .containsExactly("spec.containers[0].restartPolicy: Forbidden: may not be set for non-init containers");
+                .isEmpty();
+        assertThat(podWith("/spec/containers/0/restartPolicy", "Always")).isEmpty();
     }
 
     @Test

@@ -24,7 +24,7 @@ class EnvironmentRulesTest {
     void takesOneSource() {
         assertThat(variable("{name: A, valueFrom: {}}"))
                 .containsExactly("spec.containers[0].env[0].valueFrom: Invalid value: \"\": must specify one of:"
-                        + " `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
+                        + " `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`");
         assertThat(variable("{name: A, value: x, valueFrom: {configMapKeyRef: {name: a, key: b}}}"))
                 .containsExactly("spec.containers[0].env[0].valueFrom: Invalid value: \"\": may not be specified when"
                         + " `value` is not empty");
@@ -84,5 +84,19 @@ class EnvironmentRulesTest {
                         "spec.containers[0].envFrom: Invalid value: \"\": must specify one of: `configMapRef` or"
                                 + " `secretRef`",
                         "spec.containers[0].envFrom[1].secretRef.name: Required value");
+    }
+
+    @Test
+    void takesFilesFromEmptyDirsOnly() {
+        String spec = "{volumes: [{name: a, emptyDir: {}}, {name: b, hostPath: {path: /b}}], containers: [{name: c,"
+                + " image: d, env: [{name: E, valueFrom: {fileKeyRef: {key: K, volumeName: %s, path: %s}}}]}]}";
+        String at = "spec.containers[0].env[0].valueFrom.fileKeyRef.";
+        assertThat(podWith("/spec", spec.formatted("a", "env"))).isEmpty();
+        assertThat(podWith("/spec", spec.formatted("b", "env")))
+                .containsExactly(at + "volumeName: Invalid value: \"b\": referenced volume must be of type emptyDir");
+        assertThat(podWith("/spec", spec.formatted("x", "../env")))
+                .containsExactly(
+                        at + "volumeName: Not found: \"x\"",
+                        at + "path: Invalid value: \"../env\": must not contain '..'");
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class UnsupportedFieldsTest {
+class PodFieldsValidationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             /spec/hostnameOverride | a_b | spec.hostnameOverride: Invalid value
