@@ -1,5 +1,6 @@
 package dev.troupe.node.device;
 
+import dev.troupe.api.Failures;
 import dev.troupe.node.adapter.UnixSocketChannel;
 import dev.troupe.node.device.proto.AllocateRequest;
 import dev.troupe.node.device.proto.AllocateResponse;
@@ -93,7 +94,7 @@ final class PluginClient implements AutoCloseable {
             return call.apply(DevicePluginGrpc.newBlockingStub(channel.grpc())
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
-            throw new PluginFailure(resource, name + " failed: " + e.getMessage());
+            throw new PluginFailure(resource, name + " failed: " + Failures.text(e));
         }
     }
 

@@ -97,7 +97,7 @@ final class Plugins {
                 }
             }
         } catch (StatusRuntimeException e) {
-            end = "ListAndWatch failed: " + e.getMessage();
+            end = "ListAndWatch failed: " + Failures.text(e);
         } finally {
             lost(resource, client, end);
         }

@@ -14,6 +14,8 @@ import dev.troupe.node.device.proto.PreferredAllocationRequest;
 import dev.troupe.node.device.proto.PreferredAllocationResponse;
 import dev.troupe.node.device.proto.RegisterRequest;
 import dev.troupe.node.device.proto.RegistrationGrpc;
+import io.grpc.CallOptions;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,13 +42,16 @@ final class FakePlugin extends DevicePluginGrpc.DevicePluginImplBase implements 
 
     static void register(Path kubelet, String version, String resource, String endpoint) {
         try (UnixSocketChannel channel = new UnixSocketChannel(kubelet)) {
-            RegistrationGrpc.newBlockingStub(channel.grpc())
-                    .withDeadlineAfter(30, TimeUnit.SECONDS)
-                    .register(RegisterRequest.newBuilder()
-                            .setVersion(version)
-                            .setResourceName(resource)
-                            .setEndpoint(endpoint)
-                            .build());
+            // Plugins in Go send the path of the socket as the authority.
+            CallOptions options = CallOptions.DEFAULT
+                    .withAuthority("/var/lib/kubelet/device-plugins/kubelet.sock")
+                    .withDeadlineAfter(30, TimeUnit.SECONDS);
+            RegisterRequest request = RegisterRequest.newBuilder()
+                    .setVersion(version)
+                    .setResourceName(resource)
+                    .setEndpoint(endpoint)
+                    .build();
+            ClientCalls.blockingUnaryCall(channel.grpc(), RegistrationGrpc.getRegisterMethod(), options, request);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan.assign;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Set;
 
@@ -30,7 +31,7 @@ public record CpuSettings(boolean exclusive, Set<Integer> reserved, long reserve
         try {
             reserved = CpuSets.parse(node.getString("reserved-system-cpus"));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("reserved-system-cpus: " + e.getMessage(), e);
+            throw new IllegalArgumentException("reserved-system-cpus: " + Failures.text(e), e);
         }
         String amount = node.getString("reserved.cpu");
         long milli = amount.isEmpty()
