@@ -38,7 +38,7 @@ class JoiningCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        init --cri-socket=unix:///run/crio/crio.sock | a containerd of its own
+        init --cri-socket=crio.sock                  | the absolute path of a unix socket
         init --pod-network-cidr=10.17.0.0/25         | between /8 and /24
         init --pod-network-cidr=pods                 | not an IPv4 range
         init --service-cidr=10.96.0.0                | must be an IPv4 range

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.node.plan.assign.CpuSets;
+import dev.troupe.node.plan.config.CgroupNames;
 import dev.troupe.node.plan.eviction.DiskThresholds;
 import dev.troupe.node.plan.eviction.StorageSettings;
 import java.math.BigDecimal;
@@ -31,7 +32,7 @@ final class KubeletConfiguration {
                 .put("enableSystemLogQuery", false)
                 .put("clusterDomain", settings.clusterDomain())
                 .put("resolvConf", settings.resolvConf().toString())
-                .put("cgroupDriver", "cgroupfs")
+                .put("cgroupDriver", CgroupNames.isSlice(settings.cgroupRoot()) ? "systemd" : "cgroupfs")
                 .put("cgroupRoot", settings.cgroupRoot())
                 .put("cpuManagerPolicy", settings.cpus().exclusive() ? "static" : "none")
                 .put("reservedSystemCPUs", CpuSets.text(settings.cpus().reserved()))

@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.node.plan.assign.CpuSettings;
+import dev.troupe.node.plan.config.CgroupNames;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.plan.eviction.StorageSettings;
@@ -83,7 +84,7 @@ public record NodeAgentSettings(
                 new PodPaths(Path.of(node.getString("state-directory")), Path.of(node.getString("log-directory"))),
                 node.getBytes("log-max-size"),
                 node.getInt("log-max-files"),
-                cgroupRoot.isEmpty() ? "" : cgroupRoot + "/" + name,
+                cgroupRoot.isEmpty() ? "" : CgroupNames.child(cgroupRoot, name),
                 Path.of(node.getString("cgroup-mount")),
                 node.getString("single-process-oom-kill").isEmpty()
                         ? Optional.empty()

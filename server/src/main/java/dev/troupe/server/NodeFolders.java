@@ -3,6 +3,7 @@ package dev.troupe.server;
 import com.typesafe.config.Config;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.node.adapter.CriSettings;
 import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.server.settings.NodeConfig;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class NodeFolders {
         } else {
             close(node.data());
         }
-        if (node.runtime().equals("containerd")) {
+        if (node.runtime().equals("containerd") && CriSettings.from(config).isEmpty()) {
             close(node.data().resolve("containerd"));
         }
         close(Path.of(config.getString("troupe.node.state-directory")));

@@ -5,8 +5,6 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.host.file.CrictlConfig;
-import dev.troupe.host.network.HostAddress;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.AgentAccess;
 import dev.troupe.node.NodeAgent;
@@ -14,9 +12,6 @@ import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
 import dev.troupe.node.PortCondition;
 import dev.troupe.node.ShutdownSocket;
-import dev.troupe.node.adapter.ContainerdImages;
-import dev.troupe.node.adapter.ContainerdProcess;
-import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.adapter.simulated.SimulatedRuntime;
 import dev.troupe.node.chaos.ChaosSettings;
@@ -74,9 +69,6 @@ import org.apache.pekko.actor.typed.Props;
 
 /** The part of a node that runs pods: runtime, pod network, volumes, agent. */
 final class NodeRuntime {
-    /** The annotation of the Node with the program that runs its containers. */
-    private static final String OCI_RUNTIME = "annotations." + ConfigUtil.quoteString(NodeKeys.OCI_RUNTIME_ANNOTATION);
-
     private static final String VERSION = "annotations." + ConfigUtil.quoteString(NodeKeys.VERSION_ANNOTATION);
 
     private static final String SIZE_LIMIT = "annotations." + ConfigUtil.quoteString(SizeLimit.KEY);
@@ -143,44 +135,27 @@ final class NodeRuntime {
                     Optional::empty);
         }
         try {
-            ContainerdSettings containerd = ContainerdSettings.ofThisHost(
-                            node.data().resolve("containerd"))
-                    .with(config.getConfig("troupe.containerd"));
-            PodNetworking network = PodNetworking.install(node, config, containerd);
-            // Several nodes of a local cluster share this machine, and each has its own name.
-            ContainerdProcess process = HostAddress.hostName().equals(node.name())
-                    ? new ContainerdProcess(containerd)
-                    : ContainerdProcess.named(containerd, node.name());
-            process.start();
-            if (node.run().equals(Volumes.RUN_FOLDER_OF_MACHINE)) {
-                CrictlConfig.of(containerd.directory()).create();
-            }
-            CriRuntime runtime =
-                    new CriRuntime(containerd.socket(), containerd.pauseImage(), network.packets(), network.policies());
-            loadPauseImage(containerd, runtime);
+            NodeContainers containers = NodeContainers.start(node, config, agent);
+            CriRuntime runtime = containers.runtime();
+            PodNetworking network = containers.network();
             // Also activates the packet rules, with the ports of pods that kept running.
             runtime.restoreHostPorts().toCompletableFuture().join();
-            NodeAgentSettings settings = NodeAgentSettings.of(network.enrol(agent)
-                    .withValue(OCI_RUNTIME, ConfigValueFactory.fromAnyRef(process.ociRuntime()))
+            NodeAgentSettings settings = NodeAgentSettings.of(network.enrol(containers.agent())
                     .withValue(
                             SIZE_LIMIT,
                             ConfigValueFactory.fromAnyRef(
                                     LinuxStorage.sizeLimit().text())));
-            ContainerdImages images = new ContainerdImages(containerd);
-            return new NodeRuntime(node, settings, runtime, Optional.of(network), config, images, images, process::pid);
+            return new NodeRuntime(
+                    node,
+                    settings,
+                    runtime,
+                    Optional.of(network),
+                    config,
+                    containers.images(),
+                    containers.imageVolumes(),
+                    containers.pid());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the container runtime: " + Failures.text(e), e);
-        }
-    }
-
-    /** Only if it is missing: loading takes longer than everything else here. */
-    private static void loadPauseImage(ContainerdSettings containerd, CriRuntime runtime) throws IOException {
-        boolean there = runtime.imageStatus(containerd.pauseImage())
-                .toCompletableFuture()
-                .join()
-                .isPresent();
-        if (containerd.hasOwnPauseImage() && !there) {
-            new ContainerdImages(containerd).loadPause();
         }
     }
 

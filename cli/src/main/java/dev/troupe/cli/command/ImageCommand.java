@@ -10,8 +10,11 @@ import dev.troupe.host.terminal.TerminalStream;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.HostPrograms;
+import dev.troupe.node.adapter.UserRuntimeImages;
+import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.SmallImages;
+import dev.troupe.protocol.node.ImageStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +85,9 @@ public final class ImageCommand implements Callable<Integer> {
         }
 
         private int toThisNode(NodeDirectories layout) throws IOException {
-            ContainerdImages images = new ContainerdImages(ContainerdSettings.ofThisHost(layout.containerd()));
+            ImageStore images = UserRuntimeRecord.in(layout.data())
+                    .<ImageStore>map(runtime -> new UserRuntimeImages(runtime, layout.data()))
+                    .orElseGet(() -> new ContainerdImages(ContainerdSettings.ofThisHost(layout.containerd())));
             for (Path file : files) {
                 images.load(file).forEach(TerminalStream.messages(System.out));
             }

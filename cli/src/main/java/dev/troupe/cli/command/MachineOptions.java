@@ -1,11 +1,13 @@
 package dev.troupe.cli.command;
 
+import com.typesafe.config.ConfigUtil;
 import dev.troupe.admission.NodeLabels;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.preflight.Preflight;
 import dev.troupe.cli.preflight.PreflightReport;
 import dev.troupe.host.network.HostAddress;
+import dev.troupe.node.adapter.CriSettings;
 import dev.troupe.node.plan.node.NodeTaint;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
@@ -79,7 +81,12 @@ public final class MachineOptions {
                     + " kernel if it supports VXLAN (default: ${DEFAULT-VALUE}).")
     private String vtep = "auto";
 
-    @Option(names = "--cri-socket", paramLabel = "PATH", description = "Not supported: Troupe runs its own containerd.")
+    @Option(
+            names = "--cri-socket",
+            paramLabel = "PATH",
+            description =
+                    "The socket of this machine's CRI-O or containerd, such as unix:///run/crio/crio.sock (default: the node runs a"
+                            + " containerd of its own).")
     private String criSocket = "";
 
     /** {@link OptionsFile} reads it. */
@@ -111,10 +118,6 @@ public final class MachineOptions {
 
     /** @param actualRoles the node's roles, with all options considered */
     NodeSettings.Machine machine(List<String> actualRoles) {
-        if (!criSocket.isEmpty()) {
-            throw new IllegalArgumentException("--cri-socket " + criSocket + ": each node runs a containerd of its own,"
-                    + " beside those that this machine may have; CRI-O and others are not supported");
-        }
         if (!Set.of(JoinRequest.CONTROL, JoinRequest.WORKER).containsAll(actualRoles)) {
             throw new IllegalArgumentException(
                     "--role " + String.join(",", actualRoles) + ": must be control or worker");
@@ -136,9 +139,17 @@ public final class MachineOptions {
                 allTaints,
                 runtime,
                 VtepChoice.parse(vtep),
-                List.copyOf(settings));
+                addedSettings());
         machine.check(warning -> System.err.println("warning: " + warning));
         return machine;
+    }
+
+    private List<String> addedSettings() {
+        List<String> lines = new ArrayList<>(settings);
+        if (!criSocket.isEmpty()) {
+            lines.addFirst("troupe.cri.socket = " + ConfigUtil.quoteString(criSocket));
+        }
+        return List.copyOf(lines);
     }
 
     /**
@@ -170,7 +181,8 @@ public final class MachineOptions {
                         machine.runtime().equals("containerd"),
                         apiPort,
                         newFiles,
-                        List.of(machine.layout().data())),
+                        List.of(machine.layout().data()),
+                        CriSettings.from(machine.config())),
                 Set.copyOf(ignored));
         (report.ok() ? System.out : System.err).print(report.text());
         return report.ok();

@@ -9,6 +9,7 @@ import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
+import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
@@ -102,21 +103,28 @@ public final class NodeShutdownCommand implements Callable<Integer> {
     }
 
     private static void stopContainers(Config config, NodeAgentSettings settings, ExecutorService threads)
-            throws InterruptedException {
-        Path folder = Path.of(config.getString("troupe.machine.data")).resolve("containerd");
-        if (!Files.exists(folder)) {
-            return;
+            throws IOException, InterruptedException {
+        Path data = Path.of(config.getString("troupe.machine.data"));
+        if (UserRuntimeRecord.in(data).orElse(null) instanceof UserRuntimeRecord runtime) {
+            stopContainers(runtime.socket(), settings, threads);
+        } else if (Files.exists(data.resolve("containerd"))) {
+            ContainerdSettings containerd = ContainerdSettings.ofThisHost(data.resolve("containerd"));
+            stopContainers(containerd.socket(), settings, threads);
+            new ContainerdProcess(containerd).stopGracefully(LAST_GRACE);
         }
-        ContainerdSettings containerd = ContainerdSettings.ofThisHost(folder);
-        try (CriRuntime runtime = new CriRuntime(containerd.socket())) {
+    }
+
+    /** Only those of this node's pods. */
+    private static void stopContainers(Path socket, NodeAgentSettings settings, ExecutorService threads)
+            throws InterruptedException {
+        try (CriRuntime runtime = new CriRuntime(socket)) {
             await(
                     new ContainerShutdown(settings, runtime, InstantSource.system(), threads)
                             .run()
                             .toCompletableFuture(),
                     ContainerShutdown.longest(settings),
-                    "containerd has not stopped the containers");
+                    "the runtime has not stopped the containers");
         }
-        new ContainerdProcess(containerd).stopGracefully(LAST_GRACE);
     }
 
     /** The machine goes down in any case, so the next step follows also after a failure. */

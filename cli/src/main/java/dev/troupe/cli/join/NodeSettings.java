@@ -70,17 +70,22 @@ public record NodeSettings(
          */
         public void check(Consumer<String> warnings) {
             try {
-                Config all = ConfigFactory.parseString(
-                                String.join("\n", added),
-                                ConfigParseOptions.defaults().setOriginDescription("--set"))
-                        .withFallback(ConfigFactory.parseString(SettingsFile.text(settings(), ConfigFactory.empty())))
-                        .withFallback(ConfigFactory.load())
-                        .resolve();
+                Config all = config();
                 new SettingsCheck().warnings(all).forEach(warnings);
                 SettingsTrial.run(all);
             } catch (ConfigException e) {
                 throw new IllegalArgumentException(Failures.text(e), e);
             }
+        }
+
+        /** Its settings and the defaults, without those that depend on the cluster. */
+        public Config config() {
+            return ConfigFactory.parseString(
+                            String.join("\n", added),
+                            ConfigParseOptions.defaults().setOriginDescription("--set"))
+                    .withFallback(ConfigFactory.parseString(SettingsFile.text(settings(), ConfigFactory.empty())))
+                    .withFallback(ConfigFactory.load())
+                    .resolve();
         }
 
         /** The settings that do not depend on the cluster, by path. */

@@ -8,7 +8,10 @@ import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.node.adapter.NodeCgroup;
+import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.node.log.LogMountPoints;
+import dev.troupe.node.plan.config.Labels;
+import dev.troupe.node.pod.SystemdSlices;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.network.HostNetwork;
 import dev.troupe.server.settings.NodeFile;
@@ -83,30 +86,48 @@ public final class Reset {
         }
     }
 
-    /** Stops containers, their runtime and the embedded database, and clears the host's network; files stay. */
+    /** Stops the node's containers, its own runtime and the embedded database, and clears the host's network; files stay. */
     public void stop() throws IOException {
         new StandInProcess(layout.run()).end();
         Path containerd = layout.containerd();
-        if (Files.exists(containerd)) {
-            new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).stopWithContainers();
-            ControlGroups.removeTree(Path.of(NodeSettings.CGROUP_ROOT));
-            if (Files.exists(layout.nodeConf())) {
-                HostNetwork.remove(NodeFile.settings(layout.nodeConf()));
-            }
+        Optional<Path> cniConfig = stopContainers();
+        if (cniConfig.isPresent() && Files.exists(layout.nodeConf())) {
+            HostNetwork.remove(NodeFile.settings(layout.nodeConf()), cniConfig.get());
         }
         LinuxStorage.release(layout.pods());
         KubeletLink.to(layout.pods()).remove();
         CrictlConfig.of(containerd).remove();
         LogMountPoints onHost = new LogMountPoints(layout.pods());
-        if (Files.exists(containerd) && Files.exists(layout.nodeConf())) {
+        if (cniConfig.isPresent() && Files.exists(layout.nodeConf())) {
             Path logs = Path.of(NodeFile.settings(layout.nodeConf()).getString("troupe.node.log-directory"));
             onHost.hide(logs, new LinuxMounts()::unmount);
         }
         onHost.release();
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
-        if (Files.exists(containerd)) {
+        if (cniConfig.isPresent()) {
             ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));
         }
+    }
+
+    /** Returns the folder of the runtime's network configurations; empty if the node has never run containers. */
+    private Optional<Path> stopContainers() throws IOException {
+        Optional<Path> cniConfig = Optional.empty();
+        if (UserRuntimeRecord.in(layout.data()).orElse(null) instanceof UserRuntimeRecord runtime) {
+            runtime.removePods(Labels.NODE);
+            SystemdSlices.OF_HOST.removeTree(runtime.cgroupRoot());
+            if (!runtime.cgroupRoot().isEmpty()) {
+                ControlGroups.removeTree(Path.of(runtime.cgroupRoot()));
+            }
+            cniConfig = Optional.of(runtime.cniConfig());
+        } else if (Files.exists(layout.containerd())) {
+            ContainerdSettings own = ContainerdSettings.ofThisHost(layout.containerd());
+            new ContainerdProcess(own).stopWithContainers();
+            cniConfig = Optional.of(own.cniConfig());
+        }
+        if (cniConfig.isPresent()) {
+            ControlGroups.removeTree(Path.of(NodeSettings.CGROUP_ROOT));
+        }
+        return cniConfig;
     }
 
     /** Stops and removes the files. What cannot be stopped keeps its files, so that the next attempt finds it. */

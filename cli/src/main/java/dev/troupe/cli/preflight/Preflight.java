@@ -1,9 +1,12 @@
 package dev.troupe.cli.preflight;
 
+import dev.troupe.node.adapter.CriSettings;
+import dev.troupe.node.adapter.SeLinuxHost;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,9 +39,21 @@ public final class Preflight {
          * @param apiPort on which it serves the API
          * @param newFiles files that must not exist yet
          * @param newFolders folders that must be empty
+         * @param cri the runtime of the user's, if the node does not run its own
          */
-        record Node(boolean control, boolean containers, int apiPort, List<Path> newFiles, List<Path> newFolders)
-                implements Purpose {}
+        record Node(
+                boolean control,
+                boolean containers,
+                int apiPort,
+                List<Path> newFiles,
+                List<Path> newFolders,
+                Optional<CriSettings> cri)
+                implements Purpose {
+            /** A node with a containerd of its own. */
+            public Node(boolean control, boolean containers, int apiPort, List<Path> newFiles, List<Path> newFolders) {
+                this(control, containers, apiPort, newFiles, newFolders, Optional.empty());
+            }
+        }
 
         /**
          * The host of a cluster in network namespaces. There each node has its own ports, kernel settings and files.
@@ -103,14 +118,14 @@ public final class Preflight {
             checks.add(PreflightChecks.portOf("the cluster's DNS", DNS_PORT));
             checks.add(PreflightChecks.portOf("Ingress by HTTP", HTTP_PORT));
             checks.add(PreflightChecks.portOf("Ingress by HTTPS", HTTPS_PORT));
-            checks.addAll(containers());
+            checks.addAll(containers(node.cri()));
         }
         node.newFiles().forEach(file -> checks.add(PreflightChecks.fileAvailable(file)));
         node.newFolders().forEach(folder -> checks.add(PreflightChecks.folderAvailable(folder)));
         return checks;
     }
 
-    private static List<Check> containers() {
+    private static List<Check> containers(Optional<CriSettings> cri) {
         List<Check> checks = new ArrayList<>(List.of(
                 PreflightChecks.module("overlay"),
                 PreflightChecks.module("br_netfilter"),
@@ -118,7 +133,13 @@ public final class Preflight {
                 PreflightChecks.sysctl("net/ipv4/ip_forward"),
                 PreflightChecks.cgroups(),
                 PreflightChecks.networkPlugins(),
-                PreflightChecks.ociRuntime()));
+                RuntimeChecks.seLinux(SeLinuxHost.THIS)));
+        if (cri.isPresent()) {
+            checks.add(RuntimeChecks.userRuntime(cri.get()));
+            Stream.of("nft", "ip", "nsenter").forEach(program -> checks.add(PreflightChecks.program(program)));
+            return checks;
+        }
+        checks.add(PreflightChecks.ociRuntime());
         RUNTIME_PROGRAMS.forEach(program -> checks.add(PreflightChecks.program(program)));
         return checks;
     }

@@ -19,6 +19,14 @@ state=$1 exclusive=$2 cgroups=$3 address=$4
 shift 4
 begin_anew=75 # the exit code of a node that was declared dead
 
+# The same group with systemd's cgroup driver, such as /troupe.slice/troupe-node_1.slice, and its name without .slice.
+slices='' slice=''
+for part in ${cgroups//\// }; do
+  part=${part%.slice}
+  slice+=${slice:+-}${part//-/_}
+  slices+=/$slice.slice
+done
+
 now() {
   local up
   read -r up _ </proc/uptime
@@ -57,7 +65,8 @@ look_at_lease() {
 # takes seconds on a busy machine.
 stop_pod() {
   local group list found pids=()
-  for group in /sys/fs/cgroup{,/*}"$cgroups"/{,burstable/,besteffort/}pod"$1"; do
+  for group in /sys/fs/cgroup{,/*}"$cgroups"/{,burstable/,besteffort/}pod"$1" \
+    /sys/fs/cgroup{,/*}"$slices"/{,*.slice/}"$slice"*-pod"${1//-/_}".slice; do
     [ -d "$group" ] || continue
     for list in "$group"/**/cgroup.procs; do
       mapfile -t found 2>/dev/null <"$list" && pids+=("${found[@]}")

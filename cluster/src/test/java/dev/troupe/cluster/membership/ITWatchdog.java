@@ -115,6 +115,23 @@ class ITWatchdog {
     }
 
     @Test
+    void stopsAPodInASliceOfSystemd() throws Exception {
+        Path plain = top;
+        String slice = root.substring(1).replace('-', '_');
+        top = top.resolveSibling(slice + ".slice");
+        Path group =
+                Files.createDirectories(top.resolve("%1$s-burstable.slice/%1$s-burstable-pod%2$s.slice/crio-1.scope"
+                        .formatted(slice, uid.replace('-', '_'))));
+        Files.writeString(group.resolve("cgroup.procs"), Long.toString(pod.pid()), StandardOpenOption.WRITE);
+        for (String empty : List.of("besteffort/pod" + uid + "/container", "besteffort/pod" + uid, "besteffort", "")) {
+            Files.delete(plain.resolve(empty));
+        }
+        renewInState();
+        watch("exit 137");
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
     void givesAPodItsOwnTimeAfterTheJvmAndTheLeaseHaveEnded() throws Exception {
         Files.writeString(exclusive.resolve(uid), "2000\n");
         long began = System.nanoTime();

@@ -1,6 +1,8 @@
 package dev.troupe.node.adapter;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,19 +80,52 @@ final class ContainerdConfig {
         String disabled =
                 DISABLED_PLUGINS.stream().map(plugin -> "  " + quoted(plugin)).collect(Collectors.joining(",\n"));
         return FILE.formatted(
-                quoted(settings.root()),
-                quoted(settings.state()),
-                disabled,
-                quoted(settings.socket()),
-                quoted(settings.socket() + ".ttrpc"),
-                quoted(settings.pauseImage()),
-                settings.restrictOomScoreAdj(),
-                cdi(version),
-                plugins(quoted(settings.cniPlugins()), version),
-                quoted(settings.cniConfig()),
-                quoted(settings.registries()),
-                quoted(runtime.binary()),
-                quoted(settings.ociState()));
+                        quoted(settings.root()),
+                        quoted(settings.state()),
+                        disabled,
+                        quoted(settings.socket()),
+                        quoted(settings.socket() + ".ttrpc"),
+                        quoted(settings.pauseImage()),
+                        settings.restrictOomScoreAdj(),
+                        cdi(version) + (settings.seLinux() ? "  enable_selinux = true\n" : ""),
+                        plugins(quoted(settings.cniPlugins()), version),
+                        quoted(settings.cniConfig()),
+                        quoted(settings.registries()),
+                        quoted(runtime.binary()),
+                        quoted(settings.ociState()))
+                + settings.handlers().stream()
+                        .map(handler -> handler(handler, settings, runtime))
+                        .collect(Collectors.joining());
+    }
+
+    private static String handler(ContainerdHandler handler, ContainerdSettings settings, OciRuntime usual) {
+        Map<String, Object> options = new TreeMap<>();
+        boolean usualShim = handler.runtimeType().equals(ContainerdHandler.USUAL_SHIM);
+        if (usualShim) {
+            options.put(
+                    "BinaryName", handler.binary().isEmpty() ? usual.binary().toString() : handler.binary());
+            options.put("Root", settings.ociState().toString());
+        }
+        options.putAll(handler.options());
+        String table = "plugins.\"io.containerd.grpc.v1.cri\".containerd.runtimes." + handler.name();
+        StringBuilder text = new StringBuilder(
+                "\n    [%s]\n      runtime_type = %s\n".formatted(table, quoted(handler.runtimeType())));
+        if (!usualShim) {
+            // Such a shim has a kernel of its own, to which the host's devices mean nothing.
+            text.append("      privileged_without_host_devices = true\n");
+        }
+        if (!handler.podAnnotations().isEmpty()) {
+            text.append("      pod_annotations = %s\n"
+                    .formatted(handler.podAnnotations().stream()
+                            .map(ContainerdConfig::quoted)
+                            .toList()));
+        }
+        if (!options.isEmpty()) {
+            text.append("\n      [%s.options]\n".formatted(table));
+            options.forEach((key, value) -> text.append(
+                    "        %s = %s\n".formatted(quoted(key), value instanceof String ? quoted(value) : value)));
+        }
+        return text.toString();
     }
 
     /** containerd 2.1 has a new name for the folder of CNI plugins, and refuses a file with both. */
@@ -111,6 +146,8 @@ final class ContainerdConfig {
     }
 
     private static String quoted(Object value) {
-        return '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return '"'
+                + value.toString().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
+                + '"';
     }
 }

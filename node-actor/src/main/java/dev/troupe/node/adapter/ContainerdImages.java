@@ -26,27 +26,36 @@ public final class ContainerdImages implements ImageStore, ImageMounts {
     private static final Duration CRI_LIMIT = Duration.ofSeconds(10);
     private static final long LOOK_NANOS = 2_000_000;
 
-    private final ContainerdSettings settings;
+    private final Path ctr;
+    private final Path socket;
+    private final Path inbox;
 
     public ContainerdImages(ContainerdSettings settings) {
-        this.settings = settings;
+        this(settings.ctr(), settings.socket(), settings.directory());
+    }
+
+    /** @param inbox a folder for temporary archives */
+    ContainerdImages(Path ctr, Path socket, Path inbox) {
+        this.ctr = ctr;
+        this.socket = socket;
+        this.inbox = inbox;
     }
 
     @Override
     public Path inbox() {
-        return settings.directory();
+        return inbox;
     }
 
     /** Loads the pause image, which every sandbox needs; it is built from the host's catatonit. */
     public void loadPause() throws IOException {
-        load(SmallImages.pause(HostPrograms.find("catatonit")), List.of(settings.pauseImage()));
+        load(SmallImages.pause(HostPrograms.find("catatonit")), List.of(ContainerdSettings.PAUSE_IMAGE));
     }
 
     /** Loads an image built by Troupe under these names. */
     public void load(ImageContent image, List<String> names) throws IOException {
         ImageArchive archive = new ImageArchive();
         archive.add(image, names);
-        Path file = Files.createTempFile(settings.directory(), "image", ".tar");
+        Path file = Files.createTempFile(inbox, "image", ".tar");
         try {
             archive.write(file);
             load(file);
@@ -62,7 +71,7 @@ public final class ContainerdImages implements ImageStore, ImageMounts {
     @Override
     public List<String> load(Path file) throws IOException {
         ImageArchiveNormalizer archive = ImageArchiveNormalizer.read(file);
-        Path repaired = Files.createTempFile(settings.directory(), "archive", ".tar");
+        Path repaired = Files.createTempFile(inbox, "archive", ".tar");
         try {
             Path good = archive.repair(repaired) ? repaired : file;
             Subprocess.Result imported = images("import", good.toString());
@@ -97,9 +106,9 @@ public final class ContainerdImages implements ImageStore, ImageMounts {
 
     private Subprocess.Result images(String... command) throws IOException {
         List<String> line = new ArrayList<>(List.of(
-                settings.ctr().toString(),
+                ctr.toString(),
                 "--address",
-                settings.socket().toString(),
+                socket.toString(),
                 "--namespace",
                 ContainerdEvents.CRI_NAMESPACE,
                 "images"));
@@ -110,7 +119,7 @@ public final class ContainerdImages implements ImageStore, ImageMounts {
     /** containerd's CRI service lists images a moment after their import, and never those for other architectures. */
     private void awaitCri(Path file, List<String> names) throws IOException {
         long deadline = System.nanoTime() + CRI_LIMIT.toNanos();
-        try (CriRuntime runtime = new CriRuntime(settings.socket())) {
+        try (CriRuntime runtime = new CriRuntime(socket)) {
             for (String name : names) {
                 while (runtime.imageStatus(name).toCompletableFuture().join().isEmpty()) {
                     if (System.nanoTime() > deadline) {

@@ -1,7 +1,10 @@
 package dev.troupe.node.adapter;
 
 import com.typesafe.config.Config;
+import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.protocol.network.PodStartBarrier;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,6 +21,8 @@ import java.util.List;
  * @param pauseImage full name of the pause image, whose container holds a pod's namespaces
  * @param restrictOomScoreAdj whether containers' OOM scores are limited to what this process may set; needed without
  *     CAP_SYS_RESOURCE
+ * @param handlers those beside the default one
+ * @param seLinux whether containers get SELinux labels
  */
 public record ContainerdSettings(
         Path directory,
@@ -28,7 +33,9 @@ public record ContainerdSettings(
         Path registries,
         List<String> ociRuntimes,
         String pauseImage,
-        boolean restrictOomScoreAdj) {
+        boolean restrictOomScoreAdj,
+        List<ContainerdHandler> handlers,
+        boolean seLinux) {
 
     /** The name of Troupe's own pause image; no registry has it. */
     public static final String PAUSE_IMAGE = "troupe.local/pause:1";
@@ -39,6 +46,7 @@ public record ContainerdSettings(
 
     public ContainerdSettings {
         ociRuntimes = List.copyOf(ociRuntimes);
+        handlers = List.copyOf(handlers);
         if (!directory.isAbsolute() || directory.toString().length() > MAX_DIRECTORY_BYTES) {
             throw new IllegalArgumentException(
                     "containerd's folder must be absolute and at most " + MAX_DIRECTORY_BYTES + " bytes: " + directory);
@@ -57,7 +65,9 @@ public record ContainerdSettings(
                 REGISTRIES,
                 OciRuntime.KNOWN,
                 PAUSE_IMAGE,
-                !HostPrograms.mayRaiseOomScore());
+                !HostPrograms.mayRaiseOomScore(),
+                List.of(),
+                false);
     }
 
     /**
@@ -75,7 +85,16 @@ public record ContainerdSettings(
                 Path.of(config.getString("registry-config-path")),
                 config.getStringList("oci-runtimes"),
                 config.getString("pause-image"),
-                restrictOomScoreAdj);
+                restrictOomScoreAdj,
+                ContainerdHandler.all(config, HostPrograms::look),
+                config.getBoolean("selinux") && SeLinuxHost.THIS.labelsContainers());
+    }
+
+    /** Connects lazily; {@code hostPorts} handles host ports, and pods run only after {@code guard} admits them. */
+    public CriRuntime connect(HostPorts hostPorts, PodStartBarrier guard) {
+        List<String> names = new ArrayList<>(List.of("", ContainerdHandler.DEFAULT));
+        handlers.forEach(handler -> names.add(handler.name()));
+        return new CriRuntime(socket(), CriDialect.ofOwnContainerd(socket(), pauseImage, names), hostPorts, guard);
     }
 
     /** Whether the pause image is built here from this host's catatonit instead of pulled. */

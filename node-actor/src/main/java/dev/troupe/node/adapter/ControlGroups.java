@@ -35,6 +35,21 @@ public final class ControlGroups {
         }
     }
 
+    /** Whether a process runs in the group or within it. */
+    static boolean hasProcesses(Path group) throws IOException {
+        for (Path place : places(group)) {
+            try (Stream<Path> within = Files.walk(place)) {
+                for (Path list :
+                        within.filter(file -> file.endsWith("cgroup.procs")).toList()) {
+                    if (!Files.readAllLines(list).isEmpty()) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
     private static List<Path> places(Path group) {
         Path relative = Path.of("/").relativize(group);
         try (Stream<Path> hierarchies = Files.list(MOUNT)) {

@@ -12,7 +12,6 @@ import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.ImageFileSystem;
 import dev.troupe.node.port.RegistryAuth;
 import dev.troupe.node.port.RuntimeFailure;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -25,11 +24,10 @@ final class CriImages {
     private final CriPulls pulls;
     private final String pauseImage;
 
-    /** @param pauseImage full name of the pause image */
-    CriImages(UnixSocketChannel channel, Path socket, String pauseImage) {
+    CriImages(UnixSocketChannel channel, CriDialect dialect) {
         this.images = ImageServiceGrpc.newFutureStub(channel.grpc());
-        this.pulls = new CriPulls(channel, socket, CriPulls.SILENCE_LIMIT);
-        this.pauseImage = pauseImage;
+        this.pulls = new CriPulls(channel, dialect.downloads(), CriPulls.SILENCE_LIMIT);
+        this.pauseImage = dialect.pauseImage();
     }
 
     CompletionStage<Optional<ImageFacts>> imageStatus(String image) {

@@ -7,27 +7,28 @@ import dev.troupe.node.adapter.cri.PullImageRequest;
 import dev.troupe.node.adapter.cri.PullImageResponse;
 import dev.troupe.node.port.RegistryAuth;
 import dev.troupe.node.port.RuntimeFailure;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Pulls images. A pull has no deadline, because its time depends on the image, but it ends if nothing arrives. */
 final class CriPulls {
-    /** The limit of containerd 1.7 and later. containerd 1.6 has none. */
+    /** The limit of containerd 1.7 and later. containerd 1.6 has none, nor has CRI-O by default. */
     static final Duration SILENCE_LIMIT = Duration.ofMinutes(5);
 
     private static final int LOOKS = 10;
 
     private final ImageServiceGrpc.ImageServiceFutureStub images;
-    private final Path folder;
+    private final Supplier<BooleanSupplier> downloads;
     private final Duration silenceLimit;
 
-    /** @param socket lies in containerd's folder */
-    CriPulls(UnixSocketChannel channel, Path socket, Duration silenceLimit) {
+    /** @param downloads see {@link CriDialect#downloads} */
+    CriPulls(UnixSocketChannel channel, Supplier<BooleanSupplier> downloads, Duration silenceLimit) {
         this.images = ImageServiceGrpc.newFutureStub(channel.grpc());
-        this.folder = socket.resolveSibling("");
+        this.downloads = downloads;
         this.silenceLimit = silenceLimit;
     }
 
@@ -41,12 +42,12 @@ final class CriPulls {
         CompletableFuture<String> pull =
                 CriCalls.ask(call, PullImageResponse::getImageRef).toCompletableFuture();
         pull.whenComplete((_, _) -> call.cancel(true));
-        watch(pull, new ContainerdDownloads(folder), 0);
+        watch(pull, downloads.get(), 0);
         return pull;
     }
 
     /** Counts looks and not time, so that a pause of the whole machine ends no pull. */
-    private void watch(CompletableFuture<String> pull, ContainerdDownloads progress, int silentLooks) {
+    private void watch(CompletableFuture<String> pull, BooleanSupplier progress, int silentLooks) {
         if (silentLooks == LOOKS) {
             pull.completeExceptionally(new RuntimeFailure(
                     RuntimeFailure.Kind.DEADLINE_EXCEEDED,

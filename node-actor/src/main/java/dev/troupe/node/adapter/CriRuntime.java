@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A runtime with a CRI v1 socket. This class has the calls of the runtime service, and {@link CriImages} those of the image
- * service. Exits come from containerd's event service on the same socket.
+ * service. Exits come from containerd's event service on the same socket; other runtimes are polled.
  */
 public final class CriRuntime implements ContainerRuntime {
 
@@ -77,24 +77,25 @@ public final class CriRuntime implements ContainerRuntime {
     private final UnixSocketChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
     private final CriImages images;
+    private final CriDialect dialect;
 
     /** Connects lazily: the socket need not exist yet. The network plugins handle host ports. */
     public CriRuntime(Path socket) {
-        this(socket, ContainerdSettings.PAUSE_IMAGE, new NoHostPorts(), PodStartBarrier.NONE);
+        this(
+                socket,
+                CriDialect.ofOwnContainerd(socket, ContainerdSettings.PAUSE_IMAGE, List.of()),
+                new NoHostPorts(),
+                PodStartBarrier.NONE);
     }
 
-    /**
-     * As the other one, but {@code hostPorts} handles host ports, and pods run only after {@code guard} admits them.
-     *
-     * @param pauseImage full name of the pause image
-     */
-    public CriRuntime(Path socket, String pauseImage, HostPorts hostPorts, PodStartBarrier guard) {
-
+    /** As the other one, but {@code hostPorts} handles host ports, and pods run only after {@code guard} admits them. */
+    CriRuntime(Path socket, CriDialect dialect, HostPorts hostPorts, PodStartBarrier guard) {
+        this.dialect = dialect;
         this.hostPorts = new SandboxHostPorts(this, hostPorts);
         this.guard = new SandboxStartBarrier(this, guard);
         channel = new UnixSocketChannel(socket);
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
-        images = new CriImages(channel, socket, pauseImage);
+        images = new CriImages(channel, dialect);
     }
 
     /** Sets the node's host ports to those of the running sandboxes; once, when the node starts. */
@@ -113,7 +114,9 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<RuntimeStatus> status() {
-        return ask(runtime(TIMEOUT).status(StatusRequest.getDefaultInstance()), FromCri::status);
+        return ask(
+                runtime(TIMEOUT).status(StatusRequest.getDefaultInstance()),
+                answer -> dialect.complete(FromCri.status(answer)));
     }
 
     @Override
@@ -121,7 +124,7 @@ public final class CriRuntime implements ContainerRuntime {
         return ask(
                         runtime(SANDBOX_TIMEOUT)
                                 .runPodSandbox(RunPodSandboxRequest.newBuilder()
-                                        .setConfig(ToCri.sandbox(SandboxHostPorts.noted(config)))
+                                        .setConfig(dialect.adapt(ToCri.sandbox(SandboxHostPorts.noted(config))))
                                         .setRuntimeHandler(config.runtimeHandler())
                                         .build()),
                         RunPodSandboxResponse::getPodSandboxId)
@@ -173,7 +176,7 @@ public final class CriRuntime implements ContainerRuntime {
                 runtime(TIMEOUT)
                         .createContainer(CreateContainerRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
-                                .setConfig(ToCri.container(config))
+                                .setConfig(ToCri.container(SeLinuxHost.THIS.relabellingWherePossible(config)))
                                 .setSandboxConfig(ToCri.sandbox(sandbox))
                                 .build()),
                 CreateContainerResponse::getContainerId);
@@ -347,7 +350,9 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public Subscription exits(Consumer<RuntimeEvent> listener) {
-        return ContainerdEvents.subscribe(channel, listener);
+        return dialect.containerd()
+                ? ContainerdEvents.subscribe(channel, listener)
+                : PolledExits.subscribe(this, listener, PolledExits.EACH_SECOND);
     }
 
     @Override

@@ -77,7 +77,8 @@ final class ToCri {
                         .setMetadata(ContainerMetadata.newBuilder()
                                 .setName(config.name())
                                 .setAttempt(config.attempt()))
-                        .setImage(image(config.imageRef()))
+                        // CRI-O checks signatures by the name that the pod gives.
+                        .setImage(image(config.imageRef()).toBuilder().setUserSpecifiedImage(config.image()))
                         .addAllCommand(process.command())
                         .addAllArgs(process.args())
                         .setWorkingDir(process.workingDirectory())

@@ -1,6 +1,8 @@
 package dev.troupe.node.pod;
 
 import dev.troupe.api.Failures;
+import dev.troupe.node.plan.config.CgroupNames;
+import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.node.plan.eviction.OomVictims;
 import dev.troupe.node.port.LinuxResources;
 import java.io.IOException;
@@ -54,6 +56,7 @@ public final class PodCgroups {
             return;
         }
         try {
+            SystemdSlices.OF_HOST.limit(path, limits, podPidsLimit, unified);
             if (unified) {
                 createUnified(path, limits);
             } else {
@@ -67,12 +70,12 @@ public final class PodCgroups {
 
     /**
      * Creates a container's group before the runtime does, with the pod's limit: containers see their own group only,
-     * and CRI has no field for this limit.
+     * and CRI has no field for this limit. systemd creates the groups within its slices itself.
      *
      * @param pod the pod's group
      */
     void createContainer(String pod, String containerId) {
-        if (pod.isEmpty() || podPidsLimit <= 0) {
+        if (pod.isEmpty() || podPidsLimit <= 0 || CgroupNames.isSlice(pod)) {
             return;
         }
         try {
@@ -136,9 +139,16 @@ public final class PodCgroups {
         if (root.isEmpty()) {
             return;
         }
-        for (Path hierarchy : hierarchies()) {
-            for (String qos : List.of("", "/burstable", "/besteffort")) {
-                Path group = hierarchy.resolve((root + qos).substring(1)).resolve("pod" + podUid);
+        List<Path> hierarchies = hierarchies();
+        for (String qos : List.of("Guaranteed", "Burstable", "BestEffort")) {
+            String path = CgroupPlan.podCgroup(qos, podUid, root);
+            try {
+                SystemdSlices.OF_HOST.remove(path);
+            } catch (IOException e) {
+                throw new UncheckedIOException("cgroup " + path, e);
+            }
+            for (Path hierarchy : hierarchies) {
+                Path group = hierarchy.resolve(path.substring(1));
                 if (Files.isDirectory(group)) {
                     removeTree(group);
                 }

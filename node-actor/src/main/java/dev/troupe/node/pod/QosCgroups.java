@@ -1,5 +1,6 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.node.plan.config.CgroupNames;
 import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.node.usage.ControlGroupReader;
 import java.io.IOException;
@@ -28,11 +29,12 @@ public final class QosCgroups {
 
     /** Gives the Burstable pods the weight of what they request together, and the BestEffort pods the least. */
     public void setWeights(long burstableMilliCpu) throws IOException {
-        setWeight(root + "/burstable", CgroupPlan.shares(burstableMilliCpu));
-        setWeight(root + "/besteffort", CgroupPlan.shares(0));
+        setWeight(CgroupNames.child(root, "burstable"), CgroupPlan.shares(burstableMilliCpu));
+        setWeight(CgroupNames.child(root, "besteffort"), CgroupPlan.shares(0));
     }
 
     private void setWeight(String path, long shares) throws IOException {
+        SystemdSlices.OF_HOST.weigh(path, shares, unified);
         if (unified) {
             PodCgroups.write(PodCgroups.createUnified(mount, path), "cpu.weight", PodCgroups.weight(shares));
         } else if (Files.isDirectory(mount.resolve("cpu"))) {
@@ -51,6 +53,7 @@ public final class QosCgroups {
         if (bytes > 0 && used > bytes) {
             throw new IOException("the pods use " + used + " bytes of memory, more than their limit of " + bytes);
         }
+        SystemdSlices.OF_HOST.limitMemory(root, bytes);
         if (unified) {
             PodCgroups.write(
                     PodCgroups.createUnified(mount, root), "memory.max", bytes > 0 ? Long.toString(bytes) : "max");

@@ -42,6 +42,11 @@ public record Mount(
         return new Mount(containerPath, other, readonly, recursiveReadOnly, relabel, propagation, idMappings);
     }
 
+    /** The same mount, with or without a new SELinux label. */
+    public Mount relabelled(boolean other) {
+        return new Mount(containerPath, hostPath, readonly, recursiveReadOnly, other, propagation, idMappings);
+    }
+
     /** The same mount for a container in a user namespace. */
     public Mount withIdMappings(IdMappings other) {
         return new Mount(containerPath, hostPath, readonly, recursiveReadOnly, relabel, propagation, other);

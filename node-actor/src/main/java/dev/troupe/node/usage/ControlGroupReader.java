@@ -63,7 +63,10 @@ public final class ControlGroupReader {
     /** The id of one process in a group; empty if there is none. */
     Optional<String> anyProcess(String group) {
         Path folder = (unified ? mount : mount.resolve("memory")).resolve(group.substring(1));
-        try (BufferedReader lines = Files.newBufferedReader(folder.resolve("cgroup.procs"))) {
+        // Under systemd, crun puts the processes into a group within the container's.
+        Path inner = folder.resolve("container/cgroup.procs");
+        try (BufferedReader lines =
+                Files.newBufferedReader(Files.exists(inner) ? inner : folder.resolve("cgroup.procs"))) {
             return Optional.ofNullable(lines.readLine());
         } catch (IOException gone) {
             return Optional.empty();

@@ -3,6 +3,7 @@ package dev.troupe.node.usage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.node.plan.config.CgroupNames;
 import dev.troupe.node.plan.config.CgroupPlan;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
@@ -40,7 +41,7 @@ record RunningContainer(String id, String name, String image, Instant startedAt,
                             Json.text(container, "name"),
                             Json.text(container, "image"),
                             startedAt,
-                            parent.isEmpty() ? "" : parent + '/' + id));
+                            parent.isEmpty() ? "" : CgroupNames.container(parent, url)));
                 }
             }
         }

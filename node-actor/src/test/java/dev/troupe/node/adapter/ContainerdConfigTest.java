@@ -3,8 +3,12 @@ package dev.troupe.node.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.node.adapter.OciRuntime.Cgroups;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +61,52 @@ class ContainerdConfigTest {
                 .contains("hugetlb_controller = true\n" + (written ? "  enable_cdi = true\n" : "") + "\n  [plugins");
     }
 
+    private static String toml(String settings, String... installed) {
+        Config config = ConfigFactory.parseString(settings)
+                .withFallback(ConfigFactory.parseResources("reference.conf").getConfig("troupe.containerd"));
+        List<ContainerdHandler> handlers = ContainerdHandler.all(
+                config,
+                name -> Optional.of(Path.of("/usr/bin").resolve(name))
+                        .filter(_ -> List.of(installed).contains(name)));
+        return ContainerdConfig.toml(settings(DIRECTORY, handlers), CRUN, "");
+    }
+
+    @Test
+    void findsNvidiaAndGvisorWithItsShim() {
+        String plain = ContainerdConfig.toml(settings(DIRECTORY), CRUN, "");
+
+        assertThat(toml("", "runsc")).isEqualTo(plain);
+        assertThat(toml("find-handlers = false", "nvidia-container-runtime")).isEqualTo(plain);
+        assertThat(toml("", "runsc", "containerd-shim-runsc-v1", "nvidia-container-runtime"))
+                .startsWith(plain)
+                .contains("runtimes.runsc]\n      runtime_type = \"io.containerd.runsc.v1\"\n")
+                .contains("runtimes.nvidia.options]\n        \"BinaryName\" = \"/usr/bin/nvidia-container-runtime\"\n");
+    }
+
+    @Test
+    void writesTheHandlersOfTheSettings() {
+        assertThat(toml("""
+                        handlers.test-handler {}
+                        handlers.kata { runtime-type = io.containerd.kata.v2, pod-annotations = ["a.*", b], options { P = x, N = true } }
+                        """))
+                .contains("runtimes.test-handler.options]\n        \"BinaryName\" = \"/usr/bin/crun\"\n")
+                .contains("pod_annotations = [\"a.*\", \"b\"]\n")
+                .contains("runtimes.kata.options]\n        \"N\" = true\n        \"P\" = \"x\"\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            handlers.default {}                           | other than default
+            handlers.a_b {}                               | DNS label
+            handlers.a.type = x                           | type is not one of
+            handlers.a { runtime-type = x, binary = /b }  | binary is only for
+            handlers.a.options.SystemdCgroup = true       | must stay off
+            handlers.a.options.x = [1]                    | an option must be
+            """)
+    void refusesAHandler(String settings, String why) {
+        assertThatThrownBy(() -> toml(settings)).hasMessageContaining(why);
+    }
+
     @Test
     void keepsTheOldLinuxRuntimePluginWithoutWhichCriDoesNotLoad() {
         assertThat(ContainerdConfig.toml(settings(DIRECTORY), CRUN, ""))
@@ -91,6 +141,10 @@ class ContainerdConfigTest {
     }
 
     private static ContainerdSettings settings(Path directory) {
+        return settings(directory, List.of());
+    }
+
+    private static ContainerdSettings settings(Path directory, List<ContainerdHandler> handlers) {
         return new ContainerdSettings(
                 directory,
                 Path.of("/usr/bin/containerd"),
@@ -100,6 +154,8 @@ class ContainerdConfigTest {
                 Path.of("/etc/troupe/certs.d"),
                 OciRuntime.KNOWN,
                 ContainerdSettings.PAUSE_IMAGE,
-                true);
+                true,
+                handlers,
+                false);
     }
 }

@@ -73,7 +73,9 @@ class ITContainerdProcess {
                     old.registries(),
                     old.ociRuntimes(),
                     old.pauseImage(),
-                    old.restrictOomScoreAdj());
+                    old.restrictOomScoreAdj(),
+                    List.of(),
+                    false);
 
             try (ContainerdProcess next =
                     new ContainerdProcess(updated, List.of("nsenter", "--net=" + containerd.networkNamespace()))) {

@@ -33,6 +33,7 @@ class ITCriDescriptor {
     /** The declarations that containerd 1.6 does not have; they are compared only with a version that has them. */
     private static final String LATER =
             "runtime\\.v1\\.(RuntimeHandler|RuntimeFeatures|RuntimeConfigRe|LinuxRuntimeConfiguration"
+                    + "|ImageSpec\\.user_specified_image"
                     + "|CgroupDriver|UserNamespace|IDMapping|CDIDevice|RuntimeService/RuntimeConfig|Mount\\..idMappings"
                     + "|StatusResponse\\.(runtime_handlers|features)|NamespaceOption\\.userns_options|ContainerConfig\\.CDI_devices).*";
 

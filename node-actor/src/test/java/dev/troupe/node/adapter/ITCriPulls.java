@@ -35,7 +35,8 @@ class ITCriPulls {
                         .filter(table -> Files.exists(Path.of("/proc/net", table)))
                         .map(table -> contentOf(new File("/proc/" + registry.pid() + "/net/" + table)))
                         .anyMatch(sockets -> sockets.contains(":1388 ")));
-                CriPulls pulls = new CriPulls(channel, containerd.settings.socket(), Duration.ofSeconds(1));
+                CriPulls pulls = new CriPulls(
+                        channel, () -> new ContainerdDownloads(containerd.settings.directory()), Duration.ofSeconds(1));
 
                 assertThatThrownBy(() -> RealContainerd.await(pulls.pull("127.0.0.1:5000/silent:1", null)))
                         .hasMessageContaining("the registry has sent nothing for 1s");

@@ -2,7 +2,6 @@ package dev.troupe.server.network;
 
 import com.typesafe.config.Config;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LabelledAddresses;
@@ -18,6 +17,7 @@ import dev.troupe.vxlan.adapter.LinuxOverlay;
 import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** A node's settings in its host's network, which stay when it stops, so that pods keep running. */
 public final class HostNetwork {
@@ -30,9 +30,10 @@ public final class HostNetwork {
      * Removes all of it: the overlay's device, the pods' bridge, the packet rules and the addresses. Pods must be gone.
      *
      * @param config the whole configuration of the node
+     * @param cniConfig the folder from which its runtime reads network configurations
      * @throws IOException if the host refuses; another call removes the rest
      */
-    public static void remove(Config config) throws IOException {
+    public static void remove(Config config, Path cniConfig) throws IOException {
         NodeConfig node = NodeConfig.from(config);
         if (node.runtime().equals("simulated")) {
             return;
@@ -40,9 +41,7 @@ public final class HostNetwork {
         new LinuxOverlay(OverlaySettings.from(config).device()).remove();
         PodNetwork network =
                 PodNetwork.of(node.networkName(), IpNetwork.parseV4(node.podSubnet()), ANY_MTU, node.data());
-        ContainerdSettings containerd =
-                ContainerdSettings.ofThisHost(node.data().resolve("containerd"));
-        new LinuxPodNetwork(network, containerd.cniConfig()).remove();
+        new LinuxPodNetwork(network, cniConfig).remove();
         String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();
         OtherFirewalls.close(
                 FirewallExceptions.ofPods(network.bridge(), config.getString("troupe.joining.pod-cidr"), dnsAddress));

@@ -7,7 +7,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.node.NodeAgentSettings;
-import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
@@ -98,9 +97,8 @@ public record PodNetworking(
     /** In a larger subnet all packets are masqueraded, because the table would have an element for each address. */
     private static final int MOST_HAIRPINS = 1 << 14;
 
-    /** Creates the network; the packet rules are activated at their first use. */
-    public static PodNetworking install(NodeConfig node, Config config, ContainerdSettings containerd)
-            throws IOException {
+    /** Creates the network; the packet rules are activated at their first use. The runtime reads {@code cniConfig}. */
+    public static PodNetworking install(NodeConfig node, Config config, Path cniConfig) throws IOException {
         NetworkInterface underlay = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(node.address()));
         if (underlay == null) {
             throw new IOException("no network device of this machine has the node's address " + node.address());
@@ -111,7 +109,7 @@ public record PodNetworking(
         MachineNetwork.ranges(all.toString(), services, node.address()).check();
         PodNetwork.mtuOver(underlay.getName(), underlay.getMTU());
         PodNetwork network = PodNetwork.of(node.networkName(), own, underlay.getMTU(), node.data());
-        new LinuxPodNetwork(network, containerd.cniConfig()).install();
+        new LinuxPodNetwork(network, cniConfig).install();
         OverlaySettings overlay = OverlaySettings.from(config);
         Vtep vtep = new Vtep(
                 overlay.device(),

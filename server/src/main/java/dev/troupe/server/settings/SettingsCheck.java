@@ -24,7 +24,7 @@ public final class SettingsCheck {
     /** The objects whose keys the user or Pekko defines. */
     static final List<String> OPEN = own("""
             node.labels node.annotations scheduler.weights messages journal snapshot-store lease.dispatcher cluster.arbiter
-            cluster.with-embedded-database object-store""");
+            cluster.with-embedded-database object-store containerd.handlers""");
 
     /** The times for which released versions read a number as milliseconds. All others of Troupe need a unit. */
     private static final List<String> MILLISECONDS_ACCEPTED = own("""

@@ -8,6 +8,8 @@ import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.node.NodeAgentSettings;
+import dev.troupe.node.adapter.ContainerdHandler;
+import dev.troupe.node.adapter.CriSettings;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.pod.ExclusivePods;
@@ -19,6 +21,7 @@ import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.vxlan.OverlaySettings;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads settings as a node does at its start, but starts nothing. It does not open the files that they name. */
@@ -26,6 +29,7 @@ public final class SettingsTrial {
     private static final List<Consumer<Config>> READERS = List.of(
             ApiServerSettings::from,
             BackupSettings::from,
+            CriSettings::from,
             IngressSettings::from,
             JoiningSettings::from,
             KeySchedule::from,
@@ -38,6 +42,7 @@ public final class SettingsTrial {
             SchedulerSettings::from,
             ServiceNetworkConfig::from,
             TracingSettings::check,
+            root -> ContainerdHandler.all(root.getConfig("troupe.containerd"), _ -> Optional.empty()),
             root -> NodeAgentSettings.of(root.getConfig("troupe.node")),
             root -> ExclusivePods.parseDefault(root.getString(ExclusivePods.DEFAULT_SETTING)));
 

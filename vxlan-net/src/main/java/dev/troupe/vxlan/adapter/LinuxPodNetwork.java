@@ -19,7 +19,9 @@ import org.slf4j.LoggerFactory;
 /** Configures a {@link PodNetwork} in the network namespace of this process. Blocking. */
 public final class LinuxPodNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxPodNetwork.class);
-    private static final String CONFLIST = "10-troupe.conflist";
+
+    /** The name of the network's file for the runtime. */
+    public static final String CONFLIST = "10-troupe.conflist";
 
     private static final String FORWARDING = "ip_forward";
 

@@ -76,14 +76,15 @@ public final class CgroupPlan {
 
     /** As {@link #podCgroup(Pod, String)}, of a pod with this quality of service. */
     public static String podCgroup(String qosClass, String uid, String root) {
-        String middle = qosClass.equals("Guaranteed") ? "" : "/" + qosClass.toLowerCase(Locale.ROOT);
-        return root + middle + "/pod" + uid;
+        String parent =
+                qosClass.equals("Guaranteed") ? root : CgroupNames.child(root, qosClass.toLowerCase(Locale.ROOT));
+        return CgroupNames.child(parent, "pod" + uid);
     }
 
     /** The limits of the pod as a whole. */
     public static LinuxResources pod(Pod pod) {
-        long memory = Quantities.podLimit(pod, Quantities.MEMORY);
-        long quota = quota(Quantities.podLimit(pod, Quantities.CPU));
+        long memory = limitWithOverhead(pod, Quantities.MEMORY);
+        long quota = quota(limitWithOverhead(pod, Quantities.CPU));
         return LinuxResources.of(
                 shares(Quantities.podRequest(pod, Quantities.CPU)), quota, quota == 0 ? 0 : PERIOD_MICROS, memory, 0);
     }
@@ -119,6 +120,13 @@ public final class CgroupPlan {
     /** The weight of a request in cgroup v1. */
     public static long shares(long milliCpu) {
         return Math.clamp(milliCpu * SHARES_PER_CPU / 1000, MIN_SHARES, MAX_SHARES);
+    }
+
+    /** The overhead of a RuntimeClass raises a limit, but sets none. */
+    private static long limitWithOverhead(Pod pod, String resource) {
+        long limit = Quantities.podLimit(pod, resource);
+        Map<String, Quantity> overhead = pod.getSpec().getOverhead();
+        return limit == 0 || overhead == null ? limit : limit + Quantities.units(resource, overhead.get(resource));
     }
 
     private static long quota(long milliCpu) {

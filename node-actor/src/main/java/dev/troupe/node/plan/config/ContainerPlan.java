@@ -143,10 +143,11 @@ public final class ContainerPlan {
         }
         String uid = pod.getMetadata().getUid();
         if (!ownHosts) {
-            mounts.add(Mount.readWrite(node.paths().hosts(uid), HOSTS));
+            mounts.add(Mount.readWrite(node.paths().hosts(uid), HOSTS).relabelled(true));
         }
         mounts.add(Mount.readWrite(
-                node.paths().terminationMessage(uid, container.getName(), attempt), terminationLog(container)));
+                        node.paths().terminationMessage(uid, container.getName(), attempt), terminationLog(container))
+                .relabelled(true));
         return mounts;
     }
 

@@ -7,6 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
 import dev.troupe.node.port.ImageFacts;
+import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.protocol.node.ShutdownNotice;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
@@ -116,9 +117,26 @@ public final class NodeStatusPlan {
                 .put("operatingSystem", "linux")
                 .put("osImage", machine.osImage())
                 .put("systemUUID", machine.systemUuid());
+        status.set("runtimeHandlers", handlers(facts.runtime(), current.path("runtimeHandlers")));
         ArrayNode inUse = status.putArray("volumesInUse");
         facts.volumesInUse().forEach(inUse::add);
         return status;
+    }
+
+    /** A runtime that is down keeps those that it has reported. */
+    private static JsonNode handlers(RuntimeStatus runtime, JsonNode current) {
+        if (!runtime.runtime().ready() && current.isArray()) {
+            return current;
+        }
+        ArrayNode handlers = Json.array();
+        for (RuntimeStatus.Handler handler : runtime.features().handlers()) {
+            handlers.addObject()
+                    .put("name", handler.name())
+                    .putObject("features")
+                    .put("recursiveReadOnlyMounts", handler.recursiveReadOnly())
+                    .put("userNamespaces", handler.userNamespaces());
+        }
+        return handlers;
     }
 
     private static ArrayNode images(NodeFacts.@Nullable Storage storage, JsonNode current) {

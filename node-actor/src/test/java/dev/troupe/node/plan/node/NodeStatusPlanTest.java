@@ -115,6 +115,22 @@ class NodeStatusPlanTest {
     }
 
     @Test
+    void listsTheHandlersAlsoWhileTheRuntimeIsDown() {
+        var features =
+                new RuntimeStatus.Features(false, false, List.of(new RuntimeStatus.Handler("runsc", false, true)));
+        var down = new RuntimeStatus.Condition(false, "Down", "");
+
+        ObjectNode status =
+                NodeStatusPlan.status(facts(new RuntimeStatus(READY, READY, features)), Json.object(), Scene.NOW);
+
+        assertThat(status.get("runtimeHandlers")).isEqualTo(Json.read("""
+                [{"name": "runsc", "features": {"recursiveReadOnlyMounts": false, "userNamespaces": true}}]"""));
+        assertThat(NodeStatusPlan.status(facts(new RuntimeStatus(down, down)), status, Scene.NOW)
+                        .get("runtimeHandlers"))
+                .isEqualTo(status.get("runtimeHandlers"));
+    }
+
+    @Test
     void takesAwayWhatTheNodeHasNoMore() {
         NodeFacts facts = facts(new RuntimeStatus(READY, READY));
         ObjectNode stored = NodeStatusPlan.status(facts, Json.object(), Scene.NOW);

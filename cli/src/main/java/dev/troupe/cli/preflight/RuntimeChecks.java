@@ -1,0 +1,34 @@
+package dev.troupe.cli.preflight;
+
+import dev.troupe.api.Failures;
+import dev.troupe.node.adapter.CriSettings;
+import dev.troupe.node.adapter.SeLinuxHost;
+import dev.troupe.node.adapter.UserRuntime;
+import dev.troupe.vxlan.adapter.LinuxPodNetwork;
+import java.io.IOException;
+import java.util.List;
+
+/** The checks that ask the runtime or the kernel a question of their own. They change nothing. */
+final class RuntimeChecks {
+    private RuntimeChecks() {}
+
+    /** Whether a runtime of the user's answers, and would use the node's pod network. */
+    static Check userRuntime(CriSettings settings) {
+        return new Check("CRI", Check.Severity.ERROR, HostProbe.NONE, _ -> {
+            try {
+                return UserRuntime.ask(settings, false).otherNetwork(LinuxPodNetwork.CONFLIST).stream()
+                        .toList();
+            } catch (IOException e) {
+                return List.of(Failures.text(e));
+            }
+        });
+    }
+
+    static Check seLinux(SeLinuxHost host) {
+        return new Check(
+                "SELinux",
+                Check.Severity.WARNING,
+                HostProbe.NONE,
+                _ -> host.warning().stream().toList());
+    }
+}
