@@ -1,5 +1,6 @@
 package dev.troupe.node.dra;
 
+import dev.troupe.api.Failures;
 import dev.troupe.node.dra.proto.Claim;
 import dev.troupe.node.dra.proto.NodePrepareResourceResponse;
 import dev.troupe.node.dra.proto.NodeUnprepareResourceResponse;
@@ -131,7 +132,7 @@ final class ClaimPreparation {
                 }
             }
         } catch (IOException e) {
-            claims.forEach(claim -> failures.put(claim.uid(), String.valueOf(e.getMessage())));
+            claims.forEach(claim -> failures.put(claim.uid(), Failures.text(e)));
         }
     }
 
