@@ -167,15 +167,7 @@ final class NodeRuntime {
             EventRecorder events,
             NodeLease lease,
             InstantSource clock) {
-        network.ifPresent(pods -> {
-            Omissions omissions = new Omissions(node.name(), feed, events);
-            Reachability reachability =
-                    new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
-            pods.startServices(system, settings, reachability, feed, omissions, blocking);
-            pods.startPolicies(system, feed, omissions, blocking);
-            IngressWiring.start(system, node, ingress, feed, events, pods.taken(), reachability);
-            PortCondition.keep(system, node.name(), pods.taken()::told, objects, feed, clock);
-        });
+        startNetworkServices(system, objects, feed, events, lease, clock);
         EndpointDrain rotation =
                 network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
         DynamicResources claims =
@@ -226,6 +218,24 @@ final class NodeRuntime {
             return done;
         });
         return new NodeAgentHandle(system, agent, ready);
+    }
+
+    private void startNetworkServices(
+            ActorSystem<?> system,
+            ObjectClient objects,
+            ChangeFeed feed,
+            EventRecorder events,
+            NodeLease lease,
+            InstantSource clock) {
+        network.ifPresent(pods -> {
+            Omissions omissions = new Omissions(node.name(), feed, events);
+            Reachability reachability =
+                    new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
+            pods.startServices(system, settings, reachability, feed, omissions, blocking);
+            pods.startPolicies(system, feed, omissions, blocking);
+            IngressWiring.start(system, node, ingress, feed, events, pods.taken(), reachability);
+            PortCondition.keep(system, node.name(), pods.taken()::told, objects, feed, clock);
+        });
     }
 
     private UserNamespaces userNamespaces() {
