@@ -1,11 +1,13 @@
 package dev.troupe.scheduler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.StopAfter;
+import dev.troupe.api.Timestamps;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.ObjectClient;
@@ -21,6 +23,7 @@ import dev.troupe.protocol.trace.Tracing;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import dev.troupe.scheduler.plan.PodInfo;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +31,12 @@ import org.slf4j.LoggerFactory;
 
 /** Writes the scheduler's decisions to the pods. */
 final class PodWriter {
+    /** The reason in the PodScheduled condition if no node is suitable. */
+    static final String UNSCHEDULABLE = "Unschedulable";
+
+    /** The reason if the attempt itself has failed. */
+    static final String ERROR = "SchedulerError";
+
     private static final Logger LOG = LoggerFactory.getLogger(PodWriter.class);
 
     private final String scheduler;
@@ -43,13 +52,19 @@ final class PodWriter {
         this.clock = clock;
     }
 
-    /** @param stopAfter not null if the pod must have stopped before another one may use its volumes elsewhere */
-    CompletionStage<WriteResponse> bind(PodInfo pod, String node, @Nullable StopAfter stopAfter) {
+    /**
+     * @param stopAfter not null if the pod must have stopped before another one may use its volumes elsewhere
+     * @param revision that the pod must have; 0 for any
+     */
+    CompletionStage<WriteResponse> bind(PodInfo pod, String node, @Nullable StopAfter stopAfter, long revision) {
         ObjectNode binding = Json.object().put("apiVersion", "v1").put("kind", "Binding");
         ObjectNode metadata = binding.putObject("metadata")
                 .put("name", pod.key().name())
                 .put("namespace", pod.key().namespace())
                 .put("uid", pod.uid());
+        if (revision > 0) {
+            metadata.put("resourceVersion", Long.toString(revision));
+        }
         if (stopAfter != null && !ExclusivePods.is(pod.object())) {
             ExclusivePods.mark(metadata.putObject("annotations"), stopAfter);
         }
@@ -73,8 +88,56 @@ final class PodWriter {
         if (nominatedNode != null || !pod.nominatedNode().isEmpty()) {
             status.put("nominatedNodeName", nominatedNode);
         }
+        notScheduled(pod, status, UNSCHEDULABLE, message);
+        update(pod.key(), patch);
+    }
+
+    /** Reports an attempt that has failed for another reason than a lack of nodes. */
+    void failed(PodInfo pod, String message) {
+        events.record(pod.object(), "", "Warning", "FailedScheduling", message, scheduler);
+        if (!pod.refusal().equals(ERROR + ": " + message)) {
+            ObjectNode patch = forThisVersion(pod);
+            notScheduled(pod, patch.putObject("status"), ERROR, message);
+            update(pod.key(), patch);
+        }
+    }
+
+    /** Completes only if the pod was still pending, and no binding for an earlier version of it can succeed any more. */
+    CompletionStage<Void> fence(PodInfo pod, String reason, String message) {
+        events.record(pod.object(), "", "Warning", "FailedScheduling", message, scheduler);
+        ObjectNode patch = forThisVersion(pod);
+        notScheduled(pod, patch.putObject("status"), reason, message)
+                .put("lastProbeTime", Timestamps.format(clock.instant()));
+        return update(pod.key(), patch).thenAccept(written -> {
+            if (written.outcome() == WriteResponse.Outcome.UNCHANGED) {
+                throw ApiException.conflict(pod.key(), "the pod has kept its version");
+            }
+        });
+    }
+
+    /**
+     * Tells the node which claim has the pod's extended resources, and completes with the pod's revision.
+     *
+     * @param status null for none
+     */
+    CompletionStage<Long> setExtendedClaim(PodInfo pod, @Nullable ObjectNode status) {
+        if (status == null
+                && pod.object().asPod().status().extendedResourceClaimName().isEmpty()) {
+            return CompletableFuture.completedFuture(pod.object().revision());
+        }
+        ObjectNode patch = forThisVersion(pod);
+        patch.putObject("status").set("extendedResourceClaimStatus", status);
+        return update(pod.key(), patch).thenApply(written -> written.object().revision());
+    }
+
+    void awaitsBindingConditions(PodInfo pod, String node) {
+        String message = "waiting for binding conditions for device on node " + node;
+        events.record(pod.object(), "", "Normal", "BindingConditionsPending", message, scheduler);
+    }
+
+    private ObjectNode notScheduled(PodInfo pod, ObjectNode status, String reason, String message) {
         ObjectNode condition = Conditions.set(status, "PodScheduled", false, clock.instant())
-                .put("reason", "Unschedulable")
+                .put("reason", reason)
                 .put("message", message);
         long generation = pod.object().metadata().generation();
         if (generation > 0) {
@@ -83,7 +146,7 @@ final class PodWriter {
         if (!pod.refusal().isEmpty()) {
             condition.remove("lastTransitionTime"); // the patch keeps that of the present condition
         }
-        update(pod.key(), patch);
+        return condition;
     }
 
     /** Tells the binder on which node a claim needs its volume. */
@@ -137,6 +200,13 @@ final class PodWriter {
     private static ObjectNode patch(PodInfo pod) {
         ObjectNode patch = Json.object();
         patch.putObject("metadata").put("uid", pod.uid());
+        return patch;
+    }
+
+    private static ObjectNode forThisVersion(PodInfo pod) {
+        ObjectNode patch = patch(pod);
+        Json.child(patch, "metadata")
+                .put("resourceVersion", Long.toString(pod.object().revision()));
         return patch;
     }
 

@@ -16,6 +16,7 @@ import dev.troupe.scheduler.plan.PodInfo;
 import dev.troupe.scheduler.plan.Preemption;
 import dev.troupe.scheduler.plan.SchedulingCycle;
 import dev.troupe.scheduler.plan.SchedulingQueue;
+import dev.troupe.scheduler.plan.device.DeviceAttempt;
 import dev.troupe.scheduler.plan.filter.Filter;
 import dev.troupe.scheduler.plan.score.Score;
 import java.time.Duration;
@@ -58,6 +59,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private final SchedulingQueue queue;
     private final SchedulingCycle cycle;
     private final SchedulerMetrics metrics;
+    private final DeviceBinder devices;
 
     private boolean synced;
     private boolean continuing;
@@ -76,6 +78,9 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
                 String node,
                 SchedulerMetrics.Attempt attempt,
                 @Nullable ApiException refusal) implements Command {}
+
+        /** Writes to ResourceClaims have ended. */
+        record ClaimsWritten(DeviceBinder.Result result) implements Command {}
 
         /** More pods are waiting for an attempt. */
         record Continue() implements Command {}
@@ -119,6 +124,8 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
                 settings.weights(),
                 settings.percentageOfNodesToScore(),
                 RandomGenerator.of("L64X128MixRandom"));
+        this.devices = new DeviceBinder(
+                view, new ClaimWriter(objects, clock), writer, clock, new DeviceOwner(actor.getSelf()));
         follow(feed, List.copyOf(SchedulerView.RESOURCES), Command.Changed::new, new Command.Synced());
     }
 
@@ -130,12 +137,17 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     @Override
     protected void on(Command command) {
         switch (command) {
-            case Command.Changed(Change change) -> view.changed(change);
+            case Command.Changed(Change change) -> {
+                view.changed(change);
+                devices.claimChanged(change.object().key());
+            }
+            case Command.ClaimsWritten(DeviceBinder.Result result) -> devices.on(result);
             case Command.Synced() -> synced = true;
             case Command.Bound(PodInfo pod, String node, var attempt, var refusal) ->
                 bound(pod, node, attempt, refusal);
             case Command.Continue() -> continuing = false;
             case Command.LookOver() -> {
+                devices.lookOver();
                 queue.timePassed(clock.instant());
                 metrics.pending(queue);
             }
@@ -159,34 +171,72 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     }
 
     private void schedule(PodInfo pod) {
+        DeviceAttempt search =
+                nodes.devices().concerns(pod, nodes) ? nodes.devices().begin(pod) : null;
+        if (search != null && search.isEarly()) {
+            queue.refused(pod.uid(), EnumSet.of(ClusterEvent.DEVICES), clock.instant());
+            devices.watch(pod, search);
+            return;
+        }
         SchedulerMetrics.Attempt attempt = metrics.begin(pod, queue);
         String nominated = nominations.nodeOf(pod.uid());
         nominations.hideFor(pod);
         int place = pick(pod, nominated);
         metrics.picked(attempt);
-        if (place != SchedulingCycle.NONE) {
+        if (search != null && !search.error().isEmpty()) {
             nominations.restore();
-            List<Claim> waiting = waiting(pod);
-            if (waiting.isEmpty()) {
-                bind(pod, nodes.name(place), attempt);
-            } else {
-                bindVolumes(pod, waiting, nodes.name(place));
-            }
+            metrics.failed(attempt);
+            searchFailed(pod, search);
+        } else if (place != SchedulingCycle.NONE) {
+            nominations.restore();
+            assign(pod, place, search, attempt);
+        } else {
+            metrics.unschedulable(attempt);
+            noNode(pod, nominated, search);
+        }
+    }
+
+    private void assign(PodInfo pod, int place, @Nullable DeviceAttempt search, SchedulerMetrics.Attempt attempt) {
+        String node = nodes.name(place);
+        List<Claim> waiting = waiting(pod);
+        if (!waiting.isEmpty()) {
+            bindVolumes(pod, waiting, node);
             return;
         }
-        metrics.unschedulable(attempt);
+        nominations.remove(pod.uid());
+        nodes.putPod(pod, node);
+        if (search == null) {
+            bind(pod, node, attempt, 0);
+        } else {
+            devices.reserve(pod, node, search.placement(nodes, place, clock.instant()), attempt);
+        }
+    }
+
+    /** A selector fails. That is a mistake in a claim or class, so the pod does not run even on a node that would do. */
+    private void searchFailed(PodInfo pod, DeviceAttempt search) {
+        nominations.remove(pod.uid());
+        String message = "running \"DynamicResources\" filter plugin: " + search.error();
+        if (search.toRelease().isEmpty()) {
+            writer.failed(pod, message);
+            queue.failed(pod.uid(), clock.instant());
+        } else {
+            devices.release(pod, search.toRelease(), PodWriter.ERROR, message);
+        }
+    }
+
+    private void noNode(PodInfo pod, @Nullable String nominated, @Nullable DeviceAttempt search) {
         FitError error = cycle.diagnose(pod, nodes);
         String obstacle = Preemption.obstacle(pod, nodes, nominated);
         Preemption.Plan plan = obstacle.isEmpty() ? preemption.plan(pod, nodes, view.budgets()) : null;
         nominations.restore();
         if (plan != null) {
             preempt(pod, plan);
-            refuse(pod, error.withPreemption(""), plan.node());
+            refuse(pod, error.withPreemption(""), plan.node(), search);
         } else if (obstacle.isEmpty()) {
             nominations.remove(pod.uid());
-            refuse(pod, error, null);
+            refuse(pod, error, null, search);
         } else {
-            refuse(pod, nodes.size() == 0 ? error : error.withPreemption(obstacle), nominated);
+            refuse(pod, nodes.size() == 0 ? error : error.withPreemption(obstacle), nominated, search);
         }
     }
 
@@ -214,11 +264,9 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
                 .forEach(claim -> writer.selectNode(claim.object(), node));
     }
 
-    private void bind(PodInfo pod, String node, SchedulerMetrics.Attempt attempt) {
-        nominations.remove(pod.uid());
-        nodes.putPod(pod, node);
+    private void bind(PodInfo pod, String node, SchedulerMetrics.Attempt attempt, long revision) {
         ActorRef<Command> self = getContext().getSelf();
-        writer.bind(pod, node, nodes.canVolumesMove(pod) ? settings.stopAfter() : null)
+        writer.bind(pod, node, nodes.canVolumesMove(pod) ? settings.stopAfter() : null, revision)
                 .whenComplete((written, failure) -> self.tell(
                         new Command.Bound(pod, node, attempt, failure == null ? null : ObjectWriter.refusal(failure))));
     }
@@ -233,14 +281,20 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
             events.record(pod.object(), "", "Normal", "Scheduled", message, settings.name());
             return;
         }
-        metrics.failed(attempt);
         LOG.info("Binding {} to {} was refused: {}", pod.key(), node, refusal.text());
-        if (node.equals(nodes.nodeOf(pod.uid()))) {
+        abandon(pod, node, attempt);
+        // Deleted or already bound: the feed reports it. If it does not, the pod is tried again.
+        queue.failed(pod.uid(), clock.instant());
+    }
+
+    /** Takes the pod off its node, unless the feed has shown it there. */
+    private void abandon(PodInfo pod, String node, SchedulerMetrics.Attempt attempt) {
+        metrics.failed(attempt);
+        PodInfo counted = nodes.pod(pod.uid());
+        if (counted != null && counted.nodeName().isEmpty() && node.equals(nodes.nodeOf(pod.uid()))) {
             nodes.removePod(pod.uid());
             queue.happened(EnumSet.of(ClusterEvent.POD_GONE), clock.instant());
         }
-        // Deleted or already bound: the feed reports it. If it does not, the pod is tried again.
-        queue.failed(pod.uid(), clock.instant());
     }
 
     /** Deletes the victims and reserves their place. The pod is tried again when they are gone. */
@@ -258,16 +312,59 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
         plan.victims().forEach(victim -> writer.preempt(victim, pod, plan.node()));
     }
 
-    private void refuse(PodInfo pod, FitError error, @Nullable String nominated) {
+    private void refuse(PodInfo pod, FitError error, @Nullable String nominated, @Nullable DeviceAttempt search) {
+        // A pod for which others are deleted keeps its devices, unless a claim itself is in its way.
+        if (search != null
+                && (nominated == null || !search.obstacle().isEmpty())
+                && !search.toRelease().isEmpty()) {
+            devices.release(
+                    pod,
+                    search.toRelease(),
+                    PodWriter.UNSCHEDULABLE,
+                    error.message("deallocation of ResourceClaim completed"));
+            return;
+        }
         int attempts = queue.attempts(pod.uid());
-        queue.refused(pod.uid(), error.helpedBy(), clock.instant());
-        boolean known = pod.refusal().equals("Unschedulable: " + error.message());
+        if (search != null && search.isExhausted()) {
+            // Events must not wake it: each attempt takes as long as an attempt may.
+            queue.failed(pod.uid(), clock.instant());
+        } else {
+            queue.refused(pod.uid(), error.helpedBy(), clock.instant());
+            devices.watch(pod, search);
+        }
+        String message = search == null || !search.obstacle().isEmpty()
+                ? error.message()
+                : error.message("still not schedulable");
+        boolean known = pod.refusal().equals(PodWriter.UNSCHEDULABLE + ": " + message);
         // After a start, do not repeat the events of the predecessor for each pending pod.
         if (!known || attempts > 1) {
-            events.record(pod.object(), "", "Warning", "FailedScheduling", error.message(), settings.name());
+            events.record(pod.object(), "", "Warning", "FailedScheduling", message, settings.name());
         }
         if (!known || !pod.nominatedNode().equals(nominated == null ? "" : nominated)) {
-            writer.unschedulable(pod, error.message(), nominated);
+            writer.unschedulable(pod, message, nominated);
+        }
+    }
+
+    private final class DeviceOwner implements DeviceBinder.Owner {
+        private final ActorRef<Command> self;
+
+        DeviceOwner(ActorRef<Command> self) {
+            this.self = self;
+        }
+
+        @Override
+        public void tell(DeviceBinder.Result result) {
+            self.tell(new Command.ClaimsWritten(result));
+        }
+
+        @Override
+        public void bind(PodInfo pod, String node, SchedulerMetrics.Attempt attempt, long revision) {
+            Scheduler.this.bind(pod, node, attempt, revision);
+        }
+
+        @Override
+        public void abandon(PodInfo pod, String node, SchedulerMetrics.Attempt attempt) {
+            Scheduler.this.abandon(pod, node, attempt);
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.troupe.scheduler.plan.PodInfo;
 import dev.troupe.scheduler.plan.ScalarResourceIndex;
 import dev.troupe.scheduler.plan.SchedulingQueue;
 import dev.troupe.scheduler.plan.VolumeTable;
+import dev.troupe.scheduler.plan.device.DeviceTable;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,9 +23,11 @@ import org.slf4j.LoggerFactory;
 /** The scheduler's view of the cluster. Each change updates the tables, and wakes the pods that it may help. For one thread. */
 final class SchedulerView {
     /** The resources to follow. */
-    static final List<String> RESOURCES = Stream.concat(
-                    Stream.of(Resources.NAMESPACES, Resources.NODES, Resources.PODS, Resources.POD_DISRUPTION_BUDGETS),
-                    VolumeTable.RESOURCES.stream())
+    static final List<String> RESOURCES = Stream.of(
+                    List.of(Resources.NAMESPACES, Resources.NODES, Resources.PODS, Resources.POD_DISRUPTION_BUDGETS),
+                    VolumeTable.RESOURCES,
+                    DeviceTable.RESOURCES)
+            .flatMap(List::stream)
             .toList();
 
     private static final Logger LOG = LoggerFactory.getLogger(SchedulerView.class);
@@ -67,6 +70,8 @@ final class SchedulerView {
                 case Resources.NAMESPACES -> namespaceChanged(change);
                 case Resources.POD_DISRUPTION_BUDGETS -> budgetChanged(change);
                 case Resources.PODS -> podChanged(change);
+                case Resources.DEVICE_CLASSES, Resources.RESOURCE_SLICES, Resources.RESOURCE_CLAIMS ->
+                    deviceChanged(change);
                 default -> volumeChanged(change);
             }
         } catch (RuntimeException e) {
@@ -108,6 +113,17 @@ final class SchedulerView {
         queue.happened(EnumSet.of(ClusterEvent.VOLUME), clock.instant());
     }
 
+    private void deviceChanged(Change change) {
+        DeviceTable devices = nodes.devices();
+        boolean helps =
+                change.type() == Change.Type.DELETED ? devices.remove(change.object()) : devices.put(change.object());
+        if (change.object().key().resource().equals(Resources.DEVICE_CLASSES)) {
+            queue.happened(EnumSet.of(ClusterEvent.DEVICES, ClusterEvent.DEVICE_CLASS), clock.instant());
+        } else if (helps) {
+            queue.happened(EnumSet.of(ClusterEvent.DEVICES), clock.instant());
+        }
+    }
+
     private void podChanged(Change change) {
         String uid = change.object().header().uid();
         StoredObject previous = change.previous();
@@ -135,11 +151,13 @@ final class SchedulerView {
                 || !pod.schedulerName().equals(settings.name())
                 || change.object().header().terminating()) {
             forgetPending(uid);
-        } else if (nodes.nodeOf(uid) == null) {
+        } else if (nodes.nodeOf(uid) == null || queue.pod(uid) != null) {
             if (!pod.nominatedNode().isEmpty() && previous == null) {
                 nominations.put(pod, pod.nominatedNode());
             }
-            queue.put(pod, previous == null || specChanged(previous, change.object()), clock.instant());
+            PodInfo known = queue.pod(uid);
+            boolean hasNewClaims = known != null && !known.deviceClaims().equals(pod.deviceClaims());
+            queue.put(pod, previous == null || hasNewClaims || specChanged(previous, change.object()), clock.instant());
         }
     }
 

@@ -49,7 +49,7 @@ class ArchitectureTest {
             Map.entry("apiserver", "admission kubeletapi"),
             Map.entry("node", "resource kubeletapi"),
             Map.entry("workload", "resource"),
-            Map.entry("scheduler", "controller"),
+            Map.entry("scheduler", "controller expression"),
             Map.entry("service", "resource httpproxy host"),
             Map.entry("storage", "resource host"),
             Map.entry("vxlan", "controller host"),

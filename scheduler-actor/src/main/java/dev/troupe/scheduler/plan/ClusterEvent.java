@@ -16,6 +16,10 @@ public enum ClusterEvent {
     POD_PLACED,
     /** A PersistentVolume, a claim or a StorageClass changed. */
     VOLUME,
+    /** A ResourceSlice or a DeviceClass changed, or a claim gave devices back. */
+    DEVICES,
+    /** A DeviceClass changed, which may serve an extended resource. */
+    DEVICE_CLASS,
     /** The pending pod itself changed. */
     POD_CHANGED,
     /** Enough time has passed. */

@@ -19,7 +19,12 @@ public record FitError(String nodes, String preemption, Set<ClusterEvent> helped
 
     /** The text for the event and the PodScheduled condition. */
     public String message() {
-        return preemption.isEmpty() ? nodes : nodes + " no new claims to deallocate, preemption: " + preemption;
+        return message("no new claims to deallocate");
+    }
+
+    /** @param claims what was done about the pod's ResourceClaims */
+    public String message(String claims) {
+        return preemption.isEmpty() ? nodes : nodes + " " + claims + ", preemption: " + preemption;
     }
 
     /** @param obstacle why preemption was not tried; empty if other pods are deleted for this one */

@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.PodResourceClaims;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.Volume;
@@ -81,6 +82,8 @@ final class MovablePods {
         return Optional.ofNullable(steady.get(pod.controllerUid()))
                 .filter(controller -> isCurrent(pod, controller)
                         && pod.priority() < CRITICAL_PRIORITY
+                        // Its claims hold their devices until it has ended, so a new place cannot be foreseen.
+                        && !PodResourceClaims.mayExist(pod.object())
                         && !pod.object()
                                 .asPod()
                                 .metadata()

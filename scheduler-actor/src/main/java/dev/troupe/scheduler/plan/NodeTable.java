@@ -3,6 +3,7 @@ package dev.troupe.scheduler.plan;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.select.Taint;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.scheduler.plan.device.DeviceTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -38,6 +39,7 @@ public final class NodeTable {
     private final TreeMap<Integer, Integer> priorities = new TreeMap<>();
     private final Namespaces namespaces = new Namespaces();
     private final VolumeTable volumes = new VolumeTable();
+    private final DeviceTable devices = new DeviceTable();
     private final Map<ResourceKey, Integer> claimsInUse = new HashMap<>();
     private NodeInfo[] nodes = new NodeInfo[16];
     private long[] usedMillicores = new long[16];
@@ -67,6 +69,11 @@ public final class NodeTable {
     /** The volumes of the pods, and their claims. */
     public VolumeTable volumes() {
         return volumes;
+    }
+
+    /** The devices of the nodes, and the claims for them. */
+    public DeviceTable devices() {
+        return devices;
     }
 
     /** Whether a pod on any node uses the claim. */

@@ -12,6 +12,7 @@ import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
+import dev.troupe.scheduler.plan.device.ClaimReference;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param affinity affinity and anti-affinity to other pods
  * @param spread topology spread constraints
  * @param claims its PersistentVolumeClaims
+ * @param deviceClaims its ResourceClaims
  * @param refusal the message of its PodScheduled condition, empty for none
  */
 public record PodInfo(
@@ -48,6 +50,7 @@ public record PodInfo(
         PodAffinity affinity,
         List<SpreadConstraint> spread,
         List<ResourceKey> claims,
+        List<ClaimReference> deviceClaims,
         String refusal) {
     private static final byte[] NO_TEXT = {};
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
@@ -77,6 +80,7 @@ public record PodInfo(
                         .map(name -> new ResourceKey(
                                 Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), name))
                         .toList(),
+                ClaimReference.of(pod),
                 refusal(pod.status().condition("PodScheduled")));
     }
 
@@ -127,6 +131,7 @@ public record PodInfo(
                 affinity,
                 spread,
                 claims,
+                deviceClaims,
                 refusal);
     }
 
@@ -147,6 +152,7 @@ public record PodInfo(
                 affinity,
                 List.of(),
                 claims,
+                deviceClaims,
                 refusal);
     }
 

@@ -90,6 +90,20 @@ public final class SchedulingQueue {
         }
     }
 
+    /** The newest version of a pod; null if it is not in the queue. */
+    public @Nullable PodInfo pod(String uid) {
+        Waiting entry = waiting.get(uid);
+        return entry == null ? null : entry.pod;
+    }
+
+    /** Wakes one pod, because something of its own has changed. */
+    public void wake(String uid, Instant now) {
+        Waiting entry = waiting.get(uid);
+        if (entry != null) {
+            put(entry.pod, true, now);
+        }
+    }
+
     /** Removes a pod that is bound, deleted, or assigned to another scheduler. */
     public void remove(String uid) {
         Waiting entry = waiting.remove(uid);

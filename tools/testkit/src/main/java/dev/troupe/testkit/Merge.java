@@ -15,6 +15,7 @@ final class Merge {
     private static final Map<String, String> MERGE_KEYS = Map.of(
             "conditions", "type",
             "ownerReferences", "uid",
+            "reservedFor", "uid",
             "containers", "name",
             "initContainers", "name",
             "volumes", "name",

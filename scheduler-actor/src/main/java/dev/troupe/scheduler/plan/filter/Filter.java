@@ -21,7 +21,8 @@ public interface Filter {
             new NodeVolumeLimits(),
             new VolumeBinding(),
             new PodTopologySpread(),
-            new InterPodAffinity());
+            new InterPodAffinity(),
+            new DynamicResources());
 
     /** Whether the rule can exclude any node for this pod. */
     default boolean concerns(PodInfo pod, NodeTable nodes) {

@@ -29,13 +29,20 @@ public final class NodeResourcesFit implements Filter {
         for (int i = 0; i < requests.scalars().length; i++) {
             int scalar = requests.scalars()[i];
             if (!fits(
-                    requests.scalarAmounts()[i],
-                    nodes.usedScalar(place, scalar),
-                    nodes.allocatableScalar(place, scalar))) {
+                            requests.scalarAmounts()[i],
+                            nodes.usedScalar(place, scalar),
+                            nodes.allocatableScalar(place, scalar))
+                    && !comesFromClass(nodes, place, scalar)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Whether {@link DynamicResources} decides about this extended resource, because the node does not have it itself. */
+    private static boolean comesFromClass(NodeTable nodes, int place, int scalar) {
+        return nodes.allocatableScalar(place, scalar) == 0
+                && nodes.devices().classFor(nodes.scalarName(scalar)) != null;
     }
 
     private static boolean fits(long wanted, long used, long allocatable) {
@@ -61,9 +68,10 @@ public final class NodeResourcesFit implements Filter {
         for (int i = 0; i < requests.scalars().length; i++) {
             int scalar = requests.scalars()[i];
             if (!fits(
-                    requests.scalarAmounts()[i],
-                    nodes.usedScalar(place, scalar),
-                    nodes.allocatableScalar(place, scalar))) {
+                            requests.scalarAmounts()[i],
+                            nodes.usedScalar(place, scalar),
+                            nodes.allocatableScalar(place, scalar))
+                    && !comesFromClass(nodes, place, scalar)) {
                 reasons.add("Insufficient " + nodes.scalarName(scalar));
             }
         }
@@ -78,7 +86,8 @@ public final class NodeResourcesFit implements Filter {
                 || requests.memoryBytes() > nodes.allocatableMemoryBytes(place)
                 || requests.ephemeralBytes() > nodes.allocatableEphemeralBytes(place);
         for (int i = 0; i < requests.scalars().length; i++) {
-            large |= requests.scalarAmounts()[i] > nodes.allocatableScalar(place, requests.scalars()[i]);
+            large |= requests.scalarAmounts()[i] > nodes.allocatableScalar(place, requests.scalars()[i])
+                    && !comesFromClass(nodes, place, requests.scalars()[i]);
         }
         return !large;
     }
@@ -89,6 +98,7 @@ public final class NodeResourcesFit implements Filter {
                 ClusterEvent.NODE_ADDED,
                 ClusterEvent.NODE_ALLOCATABLE,
                 ClusterEvent.POD_GONE,
-                ClusterEvent.POD_SCALED_DOWN);
+                ClusterEvent.POD_SCALED_DOWN,
+                ClusterEvent.DEVICE_CLASS);
     }
 }

@@ -16,7 +16,8 @@ public interface Score {
             new PodTopologySpreadScore(),
             new InterPodAffinityScore(),
             new NodeResourcesFitScore(),
-            new NodeResourcesBalancedAllocation());
+            new NodeResourcesBalancedAllocation(),
+            new DynamicResourcesScore());
 
     /** How raw scores are converted to scores from 0 to {@link #MAX}. */
     enum Scale {
