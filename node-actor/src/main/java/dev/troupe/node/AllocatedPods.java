@@ -74,6 +74,10 @@ final class AllocatedPods {
         if (lacking != null) {
             return lacking;
         }
+        PodWorkerState.Rejection forbidden = node.confinement().sysctls().refusal(pod.getSpec());
+        if (forbidden != null) {
+            return forbidden;
+        }
         return PodAdmission.check(pod, admitted.values(), node.name(), nodeLabels(), node.allocatable());
     }
 

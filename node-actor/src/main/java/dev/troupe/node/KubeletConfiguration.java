@@ -46,6 +46,7 @@ final class KubeletConfiguration {
                 .put("containerLogMaxFiles", settings.logMaxFiles())
                 .put("shutdownGracePeriod", text(settings.shutdown().total()))
                 .put("shutdownGracePeriodCriticalPods", text(settings.shutdown().critical()));
+        settings.confinement().sysctls().allowedUnsafe().forEach(config.putArray("allowedUnsafeSysctls")::add);
         settings.clusterDns().forEach(config.putArray("clusterDNS")::add);
         settings.singleProcessOomKill().ifPresent(single -> config.put("singleProcessOOMKill", single));
         ObjectNode authentication = config.putObject("authentication");

@@ -39,6 +39,10 @@ final class Machine {
     private final VolumeManager volumes;
     private final InstantSource clock;
     private final Path proc;
+
+    /** Read once, because the admission of pods and their limits keep the values of the agent's start. */
+    private final Map<String, Long> hugePageBytes;
+
     private final Map<String, Instant> lastShort = new ConcurrentHashMap<>();
     private NodeFacts.@Nullable Storage storage;
     private boolean podLeft;
@@ -50,6 +54,7 @@ final class Machine {
         this.volumes = volumes;
         this.clock = clock;
         this.proc = proc;
+        this.hugePageBytes = HugePagePools.read(proc.resolveSibling("sys"));
     }
 
     /** Sets what is known about this machine's disks. */
@@ -95,6 +100,7 @@ final class Machine {
                             ? settings.milliCpu()
                             : Runtime.getRuntime().availableProcessors() * 1000L,
                     memoryBytes(),
+                    hugePageBytes,
                     disk.getTotalSpace(),
                     settings.maxPods(),
                     settings.reservedMilliCpu(),

@@ -110,4 +110,11 @@ class NodeAgentSettingsTest {
         assertThat(settings.name()).isNotEmpty();
         assertThat(settings.addresses()).hasSize(1);
     }
+
+    @Test
+    void showsAllowedSysctlsAsAKubeletDoes() {
+        NodeAgentSettings settings = settings("troupe.node.allowed-unsafe-sysctls = [\"kernel.msg*\"]");
+        assertThat(KubeletConfiguration.of(settings).at("/kubeletconfig/allowedUnsafeSysctls"))
+                .hasToString("[\"kernel.msg*\"]");
+    }
 }

@@ -47,7 +47,8 @@ class NodeAgentTest {
         await().until(() -> agent.cluster.find(key).isPresent());
         JsonNode node = agent.cluster.existing(key).tree();
         assertThat(node.at("/status/capacity/cpu").asText()).isEqualTo("2");
-        assertThat(node.at("/status/allocatable/memory").asText()).isEqualTo("4194304Ki");
+        assertThat(node.at("/status/capacity/memory").asText()).isEqualTo("4Gi");
+        assertThat(node.at("/status/declaredFeatures/0").asText()).isEqualTo("RestartAllContainersOnContainerExits");
         assertThat(node.at("/status/nodeInfo/containerRuntimeVersion").asText()).isEqualTo("simulated://1.0");
         assertThat(node.at("/metadata/labels/kubernetes.io~1hostname").asText()).isEqualTo(AgentHarness.NODE);
         assertThat(node.at("/status/conditions/3/reason").asText()).isEqualTo("KubeletReady");

@@ -116,6 +116,18 @@ class ITNodeVolumes {
     }
 
     @Test
+    void emptyDirOfHugePagesHasTheRequestedSize() throws IOException {
+        Pod pod = pod(
+                "{\"name\":\"h\",\"emptyDir\":{\"medium\":\"HugePages\"}}",
+                ",\"resources\":{\"requests\":{\"hugepages-2Mi\":\"2Mi\"}}");
+        Path path = at(mount(pod), "h");
+        assertThat(at(mount(pod), "h")).isEqualTo(path);
+        assertThat(mounts.below(folder)).containsExactly(path);
+        assertThat(Files.getFileStore(path).type()).isEqualTo("hugetlbfs");
+        assertThat(Files.getFileStore(path).getBlockSize()).isEqualTo(2 << 20);
+    }
+
+    @Test
     void fsGroupOwnsVolume() throws IOException {
         Path path = at(mount(pod("{\"name\":\"s\",\"emptyDir\":{}}", ",\"securityContext\":{\"fsGroup\":2000}")), "s");
         assertThat(Files.getAttribute(path, "unix:gid")).isEqualTo(2000);

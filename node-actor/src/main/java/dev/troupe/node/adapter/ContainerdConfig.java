@@ -43,6 +43,7 @@ final class ContainerdConfig {
         [plugins."io.containerd.grpc.v1.cri"]
           sandbox_image = %s
           restrict_oom_score_adj = %b
+          disable_hugetlb_controller = false
           disable_tcp_service = true
           enable_unprivileged_icmp = true
           enable_unprivileged_ports = true

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -63,6 +64,7 @@ public final class PodCgroups {
                 createV1(path, limits);
             }
             limitPids(path);
+            limitHugePages(path, limits.hugepageLimitBytes());
         } catch (IOException e) {
             throw new UncheckedIOException("cgroup " + path, e);
         }
@@ -85,6 +87,29 @@ public final class PodCgroups {
             limitPids(pod + "/" + containerId);
         } catch (IOException e) {
             throw new UncheckedIOException("cgroup of container " + containerId, e);
+        }
+    }
+
+    /** Without the controller hugetlb, only the scheduler and the admission of pods count huge pages. */
+    private void limitHugePages(String path, Map<String, Long> limits) throws IOException {
+        Path group = unified ? mount : mount.resolve("hugetlb");
+        if (limits.isEmpty() || !Files.isDirectory(group)) {
+            return;
+        }
+        for (Path part : Path.of(path.substring(1))) {
+            if (unified) {
+                enable(group, List.of("+hugetlb"));
+            }
+            group = Files.createDirectories(group.resolve(part));
+        }
+        String file = unified ? ".max" : ".limit_in_bytes";
+        for (Map.Entry<String, Long> limit : limits.entrySet()) {
+            write(group, "hugetlb." + limit.getKey() + file, limit.getValue().toString());
+            // With a limit of reservations, mmap fails; without, the process gets SIGBUS when it uses the page.
+            write(
+                    group,
+                    "hugetlb." + limit.getKey() + ".rsvd" + file,
+                    limit.getValue().toString());
         }
     }
 

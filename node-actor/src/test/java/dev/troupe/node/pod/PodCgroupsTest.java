@@ -3,9 +3,11 @@ package dev.troupe.node.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.node.plan.eviction.OomVictims;
+import dev.troupe.node.port.LinuxResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,5 +31,18 @@ class PodCgroupsTest {
         Files.createFile(mount.resolve("unified/cgroup.controllers"));
         assertThat(new PodCgroups(mount, Optional.empty(), -1).oomVictims()).isEqualTo(OomVictims.ONE_PROCESS);
         assertThat(new PodCgroups(mount, Optional.of(false), -1).oomVictims()).isEqualTo(OomVictims.ONE_PROCESS);
+    }
+
+    @Test
+    void limitsTheUseAndTheReservationOfHugePages() throws IOException {
+        Files.createFile(mount.resolve("cgroup.controllers"));
+        Path group = Files.createDirectories(mount.resolve("troupe/pod1"));
+        Path used = Files.createFile(group.resolve("hugetlb.2MB.max"));
+        Path reserved = Files.createFile(group.resolve("hugetlb.2MB.rsvd.max"));
+        new PodCgroups(mount, Optional.empty(), -1)
+                .create("/troupe/pod1", LinuxResources.NONE.withHugepageLimits(Map.of("2MB", 4L << 20)));
+        assertThat(used).hasContent("4194304");
+        assertThat(reserved).hasContent("4194304");
+        assertThat(mount.resolve("troupe/cgroup.subtree_control")).hasContent("+hugetlb");
     }
 }

@@ -35,6 +35,16 @@ public final class ContainerView {
         return !policy.equals("Never") && (exitCode != 0 || !policy.equals("OnFailure"));
     }
 
+    boolean hasRestartPolicy() {
+        return !Json.text(tree, "restartPolicy").isEmpty();
+    }
+
+    boolean hasVariablesFromFiles() {
+        return tree.path("env")
+                .valueStream()
+                .anyMatch(variable -> variable.path("valueFrom").has("fileKeyRef"));
+    }
+
     /** Whether one of its rules restarts all containers of the pod. */
     public boolean canRestartAll() {
         return tree.path("restartPolicyRules")

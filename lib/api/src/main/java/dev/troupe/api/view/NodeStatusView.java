@@ -68,6 +68,11 @@ public final class NodeStatusView {
         return Json.text(tree.path("nodeInfo"), "kubeletVersion");
     }
 
+    /** See {@link DeclaredFeatures}. */
+    public List<String> declaredFeatures() {
+        return ViewFields.list(tree.path("declaredFeatures"), JsonNode::asText);
+    }
+
     public List<String> volumesInUse() {
         return ViewFields.list(tree.path("volumesInUse"), JsonNode::asText);
     }

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan.config;
 
 import com.typesafe.config.Config;
+import java.util.List;
 
 /**
  * The default confinement of pods.
@@ -8,17 +9,23 @@ import com.typesafe.config.Config;
  * @param seccomp whether their containers get the runtime's seccomp profile
  * @param appArmor whether their containers get the default AppArmor profile, where the machine has AppArmor
  * @param podPidsLimit the maximum of processes and threads in a pod; 0 or less for no limit
+ * @param sysctls those that pods may set
  */
-public record Confinement(boolean seccomp, boolean appArmor, long podPidsLimit) {
+public record Confinement(boolean seccomp, boolean appArmor, long podPidsLimit, Sysctls sysctls) {
     /** The AppArmor profile that containers get. */
     public static final String APPARMOR_PROFILE = "troupe-default";
 
     /** No confinement. */
     public static final Confinement NONE = new Confinement(false, false, -1);
 
+    /** With safe sysctls only. */
+    public Confinement(boolean seccomp, boolean appArmor, long podPidsLimit) {
+        this(seccomp, appArmor, podPidsLimit, new Sysctls(List.of()));
+    }
+
     /** The same on a machine whose kernel may not have the AppArmor profile. */
     public Confinement where(boolean profileIsLoaded) {
-        return new Confinement(seccomp, appArmor && profileIsLoaded, podPidsLimit);
+        return new Confinement(seccomp, appArmor && profileIsLoaded, podPidsLimit, sysctls);
     }
 
     /** @param node the object {@code troupe.node} */
@@ -26,6 +33,7 @@ public record Confinement(boolean seccomp, boolean appArmor, long podPidsLimit) 
         return new Confinement(
                 node.getBoolean("seccomp-default"),
                 node.getBoolean("apparmor-default"),
-                node.getLong("pod-pids-limit"));
+                node.getLong("pod-pids-limit"),
+                new Sysctls(node.getStringList("allowed-unsafe-sysctls")));
     }
 }

@@ -38,7 +38,7 @@ public final class SandboxPlan {
                 annotations,
                 node.cgroupRoot().isEmpty() ? "" : CgroupPlan.podCgroup(pod, node.cgroupRoot()),
                 sysctls(pod),
-                CgroupPlan.pod(pod),
+                CgroupPlan.pod(pod).withHugepageLimits(HugePages.limits(pod, node.allocatable())),
                 new SecurityPlan(pod, node).sandbox());
     }
 

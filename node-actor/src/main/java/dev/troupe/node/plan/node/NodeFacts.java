@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses IP addresses, the primary first
  * @param endpointPort where the node serves its pods' logs and streams; 0 if it does not
  * @param milliCpu capacity
+ * @param hugePageBytes by resource, as {@code hugepages-2Mi}; they are part of the memory
  * @param diskBytes capacity of the file system that holds pods and images
  * @param reservedMilliCpu not available to pods
  * @param runtimeVersion {@code containerd://1.6.20}
@@ -30,6 +31,7 @@ public record NodeFacts(
         int endpointPort,
         long milliCpu,
         long memoryBytes,
+        Map<String, Long> hugePageBytes,
         long diskBytes,
         int maxPods,
         long reservedMilliCpu,

@@ -1,11 +1,15 @@
 package dev.troupe.node.plan.node;
 
+import static dev.troupe.api.quantity.Quantity.canonical;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.protocol.node.ShutdownNotice;
@@ -64,7 +68,13 @@ public final class NodeStatusPlan {
         Map<String, Quantity> amounts = new LinkedHashMap<>();
         amounts.put("cpu", new Quantity(cpu(facts.milliCpu() - facts.reservedMilliCpu())));
         amounts.put("ephemeral-storage", new Quantity(Long.toString(facts.diskBytes() - facts.reservedDiskBytes())));
-        amounts.put("memory", new Quantity(kibi(facts.memoryBytes() - facts.reservedMemoryBytes())));
+        facts.hugePageBytes().forEach((name, bytes) -> amounts.put(name, new Quantity(kibi(bytes))));
+        long inHugePages = facts.hugePageBytes().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        amounts.put(
+                "memory",
+                new Quantity(kibi(Math.max(0, facts.memoryBytes() - facts.reservedMemoryBytes() - inHugePages))));
         amounts.put("pods", new Quantity(Integer.toString(facts.maxPods())));
         return amounts;
     }
@@ -88,6 +98,9 @@ public final class NodeStatusPlan {
                 .put("ephemeral-storage", kibi(facts.diskBytes()))
                 .put("memory", kibi(facts.memoryBytes()))
                 .put("pods", Integer.toString(facts.maxPods()));
+        facts.hugePageBytes().forEach((name, bytes) -> capacity.put(name, kibi(bytes)));
+        canonicalize(allocatable);
+        canonicalize(capacity);
         // Resources added by others (extended resources) are completely available to pods, as in a kubelet.
         current.path("capacity").properties().forEach(entry -> {
             if (!capacity.has(entry.getKey())) {
@@ -96,6 +109,7 @@ public final class NodeStatusPlan {
             }
         });
         status.set("conditions", conditions(facts, current.path("conditions"), now));
+        status.putArray("declaredFeatures").add(DeclaredFeatures.RESTART_ALL_CONTAINERS);
         ObjectNode endpoints = status.putObject("daemonEndpoints");
         if (facts.endpointPort() > 0) {
             endpoints.putObject("kubeletEndpoint").put("Port", facts.endpointPort());
@@ -137,6 +151,13 @@ public final class NodeStatusPlan {
                     .put("userNamespaces", handler.userNamespaces());
         }
         return handlers;
+    }
+
+    /** The API stores 1024Ki as 1Mi, which must not look like a change. */
+    private static void canonicalize(ObjectNode amounts) {
+        amounts.properties()
+                .forEach(entry -> entry.setValue(
+                        TextNode.valueOf(canonical(entry.getValue().asText()))));
     }
 
     private static ArrayNode images(NodeFacts.@Nullable Storage storage, JsonNode current) {

@@ -6,8 +6,8 @@ import dev.troupe.api.select.Toleration;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.CgroupPlan;
+import dev.troupe.node.plan.config.HugePages;
 import dev.troupe.node.plan.config.Quantities;
-import dev.troupe.node.plan.config.Sysctls;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -47,10 +47,7 @@ public final class PodAdmission {
             return new PodWorkerState.Rejection(
                     "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS");
         }
-        String sysctl = Sysctls.refusal(pod.getSpec());
-        if (sysctl != null) {
-            return new PodWorkerState.Rejection("SysctlForbidden", "forbidden sysctl: " + sysctl);
-        }
+
         List<HostPort> taken = new ArrayList<>();
         others.forEach(other -> taken.addAll(hostPorts(other)));
         boolean conflict =
@@ -89,7 +86,10 @@ public final class PodAdmission {
         if (others.size() + 1 > pods) {
             return insufficient("pods", 1, others.size(), pods);
         }
-        for (String resource : List.of(Quantities.CPU, Quantities.MEMORY, Quantities.EPHEMERAL_STORAGE)) {
+        List<String> resources =
+                new ArrayList<>(List.of(Quantities.CPU, Quantities.MEMORY, Quantities.EPHEMERAL_STORAGE));
+        resources.addAll(HugePages.of(pod));
+        for (String resource : resources) {
             long request = Quantities.podRequest(pod, resource);
             long used = others.stream()
                     .mapToLong(other -> Quantities.podRequest(other, resource))

@@ -33,6 +33,7 @@ class NodeStatusPlanTest {
                 endpointPort,
                 2000,
                 4L << 30,
+                Map.of(),
                 100L << 30,
                 110,
                 500,
@@ -62,7 +63,7 @@ class NodeStatusPlanTest {
         assertThat(node.at("/spec/taints")).hasToString("[{\"key\":\"a\",\"value\":\"b\",\"effect\":\"NoSchedule\"}]");
         assertThat(node.at("/status/capacity/cpu").asText()).isEqualTo("2");
         assertThat(node.at("/status/allocatable/cpu").asText()).isEqualTo("1500m");
-        assertThat(node.at("/status/allocatable/memory").asText()).isEqualTo("3145728Ki");
+        assertThat(node.at("/status/allocatable/memory").asText()).isEqualTo("3Gi");
         assertThat(node.at("/status/allocatable/pods").asText()).isEqualTo("110");
         assertThat(node.at("/status/addresses/0").toString())
                 .isEqualTo("{\"address\":\"192.0.2.1\",\"type\":\"InternalIP\"}");

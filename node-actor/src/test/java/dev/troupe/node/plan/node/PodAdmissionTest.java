@@ -65,20 +65,6 @@ class PodAdmissionTest {
     }
 
     @Test
-    void refusesSysctlsThatAreNotSafe() {
-        String sysctls = ",\"securityContext\":{\"sysctls\":[{\"name\":\"%s\",\"value\":\"1\"}]}";
-        assertThat(reason(pod("", sysctls.formatted("kernel.shm_rmid_forced")))).isEmpty();
-        assertThat(reason(pod("", sysctls.formatted("net/ipv4/tcp_syncookies"))))
-                .isEmpty();
-        assertThat(PodAdmission.check(
-                        pod("", sysctls.formatted("kernel.msgmax")), List.of(), "n", Map.of(), ALLOCATABLE))
-                .isEqualTo(new PodWorkerState.Rejection(
-                        "SysctlForbidden", "forbidden sysctl: \"kernel.msgmax\" not allowlisted"));
-        assertThat(reason(pod("", sysctls.formatted("net.ipv4.tcp_syncookies") + ",\"hostNetwork\":true")))
-                .isEqualTo("SysctlForbidden");
-    }
-
-    @Test
     void asksForTheRightNode() {
         assertThat(reason(pod("", ",\"nodeSelector\":{\"disk\":\"ssd\"}"))).isEmpty();
         assertThat(reason(pod("", ",\"nodeSelector\":{\"disk\":\"hdd\"}"))).isEqualTo("NodeAffinity");
