@@ -41,7 +41,7 @@ swap_off() {
 }
 
 selinux_permissive() {
-  # Troupe does not set SELinux labels yet, so SELinux must only log violations.
+  # On these machines for practice, SELinux only logs violations. docs/runtimes.md describes enforcing ones.
   [ -f /etc/selinux/config ] || return 0
   setenforce 0 || true
   sed -i 's/^SELINUX=enforcing$/SELINUX=permissive/' /etc/selinux/config

@@ -67,16 +67,12 @@ class FieldsPageTest {
 
     /** A pod's spec, or a part of its container, with fields that are stored and ignored. */
     private static final Map<String, String> ACCEPTED = Map.ofEntries(
-            Map.entry("core.v1.PodSecurityContext.seLinuxOptions", "securityContext: {seLinuxOptions: {level: s0}}"),
             Map.entry(
                     "core.v1.PodSecurityContext.seLinuxChangePolicy",
                     "securityContext: {seLinuxChangePolicy: Recursive}"),
             Map.entry(
                     "core.v1.PodSecurityContext.windowsOptions",
                     "securityContext: {windowsOptions: {runAsUserName: a}}"),
-            Map.entry(
-                    "core.v1.SecurityContext.seLinuxOptions",
-                    "container: {securityContext: {seLinuxOptions: {level: s0}}}"),
             Map.entry(
                     "core.v1.SecurityContext.windowsOptions",
                     "container: {securityContext: {windowsOptions: {runAsUserName: a}}}"));

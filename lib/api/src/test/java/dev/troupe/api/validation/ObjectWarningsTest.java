@@ -58,7 +58,6 @@ class ObjectWarningsTest {
             volumes: [{name: g, rbd: {image: a, monitors: [b]}}] | spec.volumes[0].rbd: deprecated in v1.28, non-functional in v1.31+
             volumes: [{name: g, cephfs: {monitors: [b]}}] | spec.volumes[0].cephfs: deprecated in v1.28, non-functional in v1.31+
             volumes: [{name: e, ephemeral: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 100m}}}}}}] | spec.volumes[0].ephemeral.volumeClaimTemplate.spec.resources.requests[storage]: fractional byte value "100m" is invalid, must be an integer
-            securityContext: {seLinuxOptions: {level: a}} | spec.securityContext.seLinuxOptions: this cluster does not use SELinux, so the options have no effect
             hostAliases: [{ip: 10.0.0.1}, {ip: 10.0.0.1}] | spec.hostAliases[1].ip: duplicate ip "10.0.0.1"
             imagePullSecrets: [{name: ""}] | spec.imagePullSecrets[0].name: invalid empty name ""
             overhead: {memory: 1500m} | spec.overhead[memory]: fractional byte value "1500m" is invalid, must be an integer

@@ -82,7 +82,6 @@ public final class PodWarnings {
         duplicates("hostAliases", "ip");
         duplicates("imagePullSecrets", "name");
         fractions(spec, root("spec"), "overhead");
-        labels(spec, root("spec"));
         if (annotations.has(SECCOMP) && !Fields.has(Fields.object(spec, "securityContext"), "seccompProfile")) {
             warn(at.key(SECCOMP), SECCOMP_MESSAGE);
         }
@@ -160,16 +159,7 @@ public final class PodWarnings {
             }
         }
         fractions(Fields.object(container, "resources"), path.child("resources"), "limits", "requests");
-        labels(container, path);
         variables(container, path);
-    }
-
-    private void labels(JsonNode owner, Path path) {
-        if (Fields.has(Fields.object(owner, "securityContext"), "seLinuxOptions")) {
-            warn(
-                    path.child("securityContext").child("seLinuxOptions"),
-                    "this cluster does not use SELinux, so the options have no effect");
-        }
     }
 
     private void fractions(JsonNode amounts, Path path, String... lists) {
