@@ -15,6 +15,7 @@ record NodeInfo(
         boolean unschedulable,
         List<Taint> taints,
         Map<String, String> labels,
+        List<String> declaredFeatures,
         long allocatableMillicores,
         long allocatableMemoryBytes,
         long allocatableEphemeralBytes,
@@ -31,6 +32,7 @@ record NodeInfo(
                 view.spec().unschedulable(),
                 view.spec().taints(),
                 node.header().labels(),
+                view.status().declaredFeatures(),
                 allocatable.get(ResourceAmounts.CPU),
                 allocatable.get(ResourceAmounts.MEMORY),
                 allocatable.get(ResourceAmounts.EPHEMERAL_STORAGE),
@@ -43,6 +45,9 @@ record NodeInfo(
         Set<ClusterEvent> news = EnumSet.noneOf(ClusterEvent.class);
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
+        }
+        if (!declaredFeatures.equals(before.declaredFeatures)) {
+            news.add(ClusterEvent.NODE_FEATURES);
         }
         if (!labels.equals(before.labels)) {
             news.add(ClusterEvent.NODE_LABELS);

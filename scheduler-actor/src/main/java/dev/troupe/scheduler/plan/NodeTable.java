@@ -112,6 +112,10 @@ public final class NodeTable {
         return nodes[place].labels();
     }
 
+    public List<String> declaredFeatures(int place) {
+        return nodes[place].declaredFeatures();
+    }
+
     public List<HostPort> usedPorts(int place) {
         return usedPorts[place];
     }

@@ -7,6 +7,7 @@ import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
 import dev.troupe.api.view.AffinityView;
 import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.api.view.PodSpecView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeName the node to which it is bound, empty while it is pending
  * @param finished Succeeded or Failed: it uses no resources of its node any more
  * @param gated it has scheduling gates and must wait
+ * @param needsFeatures it runs only on nodes with {@link DeclaredFeatures}
  * @param rank its priority
  * @param nodeSelector required labels of the node
  * @param requiredTerms required node affinity of which one term must match, null if the pod has none
@@ -39,6 +41,7 @@ public record PodInfo(
         String nodeName,
         boolean finished,
         boolean gated,
+        boolean needsFeatures,
         String schedulerName,
         PodPriority rank,
         PodRequests requests,
@@ -65,6 +68,7 @@ public record PodInfo(
                 object.header().nodeName(),
                 pod.status().isFinished(),
                 !spec.schedulingGates().isEmpty(),
+                DeclaredFeatures.areNeededBy(spec),
                 scheduler.isEmpty() ? DEFAULT_SCHEDULER : scheduler,
                 PodPriority.of(pod),
                 PodRequests.of(pod, names),
@@ -120,6 +124,7 @@ public record PodInfo(
                 "",
                 finished,
                 gated,
+                needsFeatures,
                 schedulerName,
                 rank,
                 requests,
@@ -141,6 +146,7 @@ public record PodInfo(
                 nodeName,
                 finished,
                 gated,
+                needsFeatures,
                 schedulerName,
                 rank,
                 requests,

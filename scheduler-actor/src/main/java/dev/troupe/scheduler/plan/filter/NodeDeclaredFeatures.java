@@ -1,0 +1,39 @@
+package dev.troupe.scheduler.plan.filter;
+
+import dev.troupe.api.view.DeclaredFeatures;
+import dev.troupe.scheduler.plan.ClusterEvent;
+import dev.troupe.scheduler.plan.NodeTable;
+import dev.troupe.scheduler.plan.PodInfo;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Excludes nodes of an older release, which would ignore fields of the pod. */
+public final class NodeDeclaredFeatures implements Filter {
+    private static final List<String> REASONS = List.of("node(s) didn't match Pod's required features");
+
+    @Override
+    public boolean concerns(PodInfo pod, NodeTable nodes) {
+        return pod.needsFeatures();
+    }
+
+    @Override
+    public boolean passes(PodInfo pod, NodeTable nodes, int place) {
+        return !pod.needsFeatures() || nodes.declaredFeatures(place).contains(DeclaredFeatures.RESTART_ALL_CONTAINERS);
+    }
+
+    @Override
+    public List<String> reasons(PodInfo pod, NodeTable nodes, int place) {
+        return REASONS;
+    }
+
+    @Override
+    public boolean couldPass(PodInfo pod, NodeTable nodes, int place) {
+        return false;
+    }
+
+    @Override
+    public Set<ClusterEvent> helpedBy() {
+        return EnumSet.of(ClusterEvent.NODE_ADDED, ClusterEvent.NODE_FEATURES);
+    }
+}
