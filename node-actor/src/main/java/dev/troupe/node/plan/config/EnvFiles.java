@@ -1,5 +1,6 @@
 package dev.troupe.node.plan.config;
 
+import dev.troupe.api.Failures;
 import dev.troupe.node.plan.Pods;
 import io.fabric8.kubernetes.api.model.FileKeySelector;
 import java.io.IOException;
@@ -70,7 +71,7 @@ public final class EnvFiles {
                 lastText = source.read(selector.getVolumeName(), selector.getPath())
                         .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
             } catch (IOException e) {
-                throw failure("cannot read \"" + selector.getPath() + "\": " + e.getMessage());
+                throw failure("cannot read \"" + selector.getPath() + "\": " + Failures.text(e));
             }
             lastFile = file;
         }

@@ -3,9 +3,13 @@ package dev.troupe.node.plan.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.node.plan.Scene;
+import dev.troupe.protocol.pod.PodFields;
 import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.FileKeySelectorBuilder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,5 +66,25 @@ class EnvFilesTest {
         EnvFiles large = file("A='" + "x".repeat(600_000) + "'");
         assertThat(large.value(key("A", false))).hasSize(600_000);
         assertThatThrownBy(() -> large.value(key("A", false))).hasMessageContaining("together");
+    }
+
+    @Test
+    void aContainerGetsTheValuesAndCanReferToThem() {
+        Scene scene = new Scene("""
+                "containers":[{"name":"main","env":[
+                {"name":"A","valueFrom":{"fileKeyRef":{"volumeName":"v","path":"env","key":"K"}}},{"name":"B","value":"$(A)!"}]}]""");
+        EnvFiles.Source source =
+                (volume, path) -> Optional.of(("K='" + volume + "/" + path + "'").getBytes(StandardCharsets.UTF_8));
+        var addresses = new PodFields.Addresses(List.of(), List.of());
+        assertThat(new Environment(
+                                scene.typed(),
+                                scene.container("main"),
+                                ContainerPlanTest.OBJECTS,
+                                addresses,
+                                Map.of(),
+                                source)
+                        .resolve())
+                .containsEntry("A", "v/env")
+                .containsEntry("B", "v/env!");
     }
 }
