@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.node.plan.Pods;
 import dev.troupe.node.port.RuntimeEvent;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -58,6 +59,12 @@ final class AgentSubscriptions {
                 synced.run();
             }
         }));
+    }
+
+    /** Reports the static pods and their changes, also while the control plane is away. */
+    void followStaticPods(Consumer<Change> listener) {
+        FeedFilter filter = ours().matching(pod -> Pods.isStaticUid(pod.header().uid()));
+        open.add(parts.feed().subscribe(filter, 0, listener::accept));
     }
 
     void close() {

@@ -131,9 +131,9 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         garbage = garbage.seen(seen.images(), used, now);
         DiskSpace space = seen.files().space();
         List<EvictionRanking.Shortage> shortages =
-                new ArrayList<>(settings.thresholds().shortagesOfImages(space));
+                new ArrayList<>(machine.thresholds().observeImages(space, now));
         boolean imagesShort = !shortages.isEmpty();
-        shortages.addAll(settings.thresholds().shortagesOfNode(nodeSpace()));
+        shortages.addAll(machine.thresholds().observeNode(nodeSpace(), now));
         if (machine.hasPodLeft()) {
             pressure = pressure.podLeft();
         }

@@ -7,10 +7,12 @@ import dev.troupe.api.quantity.Quantity;
 import dev.troupe.node.plan.assign.CpuSets;
 import dev.troupe.node.plan.config.CgroupNames;
 import dev.troupe.node.plan.eviction.DiskThresholds;
+import dev.troupe.node.plan.eviction.SoftEviction;
 import dev.troupe.node.plan.eviction.StorageSettings;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.TreeMap;
 
 /** The settings of an agent that a kubelet has too, in the format of its {@code /configz}. */
 final class KubeletConfiguration {
@@ -59,7 +61,12 @@ final class KubeletConfiguration {
                 .put(
                         "ephemeral-storage",
                         Quantity.ofBytes(settings.reservedDiskBytes()).toString());
+        settings.staticPodPath().ifPresent(path -> config.put("staticPodPath", path.toString()));
+        config.put("failSwapOn", false)
+                .putObject("memorySwap")
+                .put("swapBehavior", settings.swapBehavior().text());
         storage(config, settings.storage());
+        softEviction(config, settings.storage().soft());
         return page;
     }
 
@@ -77,6 +84,17 @@ final class KubeletConfiguration {
                 .put("nodefs.inodesFree", text(storage.thresholds().nodeInodes()))
                 .put("imagefs.available", text(storage.thresholds().imageBytes()))
                 .put("imagefs.inodesFree", text(storage.thresholds().imageInodes()));
+    }
+
+    private static void softEviction(ObjectNode config, SoftEviction soft) {
+        config.put("evictionMaxPodGracePeriod", soft.maxPodGrace().toSeconds());
+        new TreeMap<>(soft.thresholds()).forEach((signal, threshold) -> {
+            Json.child(config, "evictionSoft").put(signal, text(threshold.least()));
+            Json.child(config, "evictionSoftGracePeriod").put(signal, text(threshold.grace()));
+        });
+        new TreeMap<>(soft.minimumReclaim())
+                .forEach((signal, least) ->
+                        Json.child(config, "evictionMinimumReclaim").put(signal, text(least)));
     }
 
     private static String text(DiskThresholds.Least least) {

@@ -2,6 +2,8 @@ package dev.troupe.node;
 
 import dev.troupe.api.KubernetesVersion;
 import dev.troupe.node.plan.eviction.EvictionRanking;
+import dev.troupe.node.plan.eviction.EvictionSignal;
+import dev.troupe.node.plan.eviction.ThresholdWatch;
 import dev.troupe.node.plan.node.NodeFacts;
 import dev.troupe.node.plan.node.NodeStatusPlan;
 import dev.troupe.node.port.RuntimeStatus;
@@ -23,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,7 @@ final class Machine {
     private final VolumeManager volumes;
     private final InstantSource clock;
     private final Path proc;
+    private final ThresholdWatch thresholds;
 
     /** Read once, because the admission of pods and their limits keep the values of the agent's start. */
     private final Map<String, Long> hugePageBytes;
@@ -54,7 +58,12 @@ final class Machine {
         this.volumes = volumes;
         this.clock = clock;
         this.proc = proc;
+        this.thresholds = new ThresholdWatch(settings.storage());
         this.hugePageBytes = HugePagePools.read(proc.resolveSibling("sys"));
+    }
+
+    ThresholdWatch thresholds() {
+        return thresholds;
     }
 
     /** Sets what is known about this machine's disks. */
@@ -126,11 +135,16 @@ final class Machine {
     /** The resource for which a pod must be evicted; empty if nothing is scarce. */
     Optional<EvictionRanking.Shortage> shortage() {
         NodeFacts.Storage disks = storage();
-        return memoryShortage()
-                .or(this::pidShortage)
-                .or(() -> disks == null
-                        ? Optional.empty()
-                        : disks.shortages().stream().findFirst());
+        List<EvictionRanking.Shortage> all = new ArrayList<>();
+        memoryShortage().ifPresent(all::add);
+        pidShortage().ifPresent(all::add);
+        all.addAll(disks == null ? List.of() : disks.shortages());
+        return mostUrgent(all.stream()).filter(shortage -> shortage.urgency() != EvictionRanking.Urgency.WAITING);
+    }
+
+    /** Of equally urgent ones the first. */
+    private static Optional<EvictionRanking.Shortage> mostUrgent(Stream<EvictionRanking.Shortage> shortages) {
+        return shortages.reduce((first, next) -> next.urgency().compareTo(first.urgency()) < 0 ? next : first);
     }
 
     /** The conditions with which the node reports scarce resources now. */
@@ -167,10 +181,9 @@ final class Machine {
     }
 
     private Optional<EvictionRanking.Shortage> memoryShortage() {
-        return settings.storage()
-                .memory()
-                .shortage(EvictionRanking.MEMORY, meminfo("MemAvailable"), meminfo("MemTotal"))
-                .or(this::allocatableMemoryShortage);
+        Optional<EvictionRanking.Shortage> ofMachine = thresholds.observe(
+                EvictionSignal.MEMORY, meminfo("MemAvailable"), meminfo("MemTotal"), clock.instant());
+        return mostUrgent(Stream.concat(ofMachine.stream(), allocatableMemoryShortage().stream()));
     }
 
     /** With reserved memory, the pods reach their common limit while the machine still has some. */
@@ -180,7 +193,7 @@ final class Machine {
         }
         long limit = memoryBytes() - settings.reservedMemoryBytes();
         long used = new ControlGroupReader(settings.cgroupMount()).workingSetBytes(settings.cgroupRoot());
-        return settings.storage().memory().shortage(EvictionRanking.MEMORY, Math.max(0, limit - used), limit);
+        return thresholds.observe(EvictionSignal.ALLOCATABLE_MEMORY, Math.max(0, limit - used), limit, clock.instant());
     }
 
     private long memoryBytes() {
@@ -192,7 +205,7 @@ final class Machine {
         long most = sysctl(proc.resolve("sys/kernel/pid_max"));
         return processes.isEmpty() || most == 0
                 ? Optional.empty()
-                : settings.storage().pids().shortage(EvictionRanking.PIDS, most - Long.parseLong(processes), most);
+                : thresholds.observe(EvictionSignal.PIDS, most - Long.parseLong(processes), most, clock.instant());
     }
 
     /** The kernel returns numbers only to a read that is large enough for all digits, so readString does not work. */
@@ -205,7 +218,7 @@ final class Machine {
         }
     }
 
-    private static NodeFacts.Machine machine() {
+    private NodeFacts.Machine machine() {
         String machineId = read(Path.of("/etc/machine-id"));
         String uuid = read(Path.of("/sys/class/dmi/id/product_uuid"));
         return new NodeFacts.Machine(
@@ -215,7 +228,8 @@ final class Machine {
                 read(Path.of("/proc/sys/kernel/osrelease")),
                 osName(),
                 architecture(),
-                AGENT_VERSION);
+                AGENT_VERSION,
+                meminfo("SwapTotal"));
     }
 
     private static String architecture() {

@@ -68,7 +68,7 @@ import org.slf4j.LoggerFactory;
  * may take one for an orphan only when it knows <em>all</em> pods that the API has for this node, at a revision that is
  * not older than the agent. So it stays in STARTING while the control plane is away, and removes no orphan before
  * RUNNING. Until then its health check fails, and a ShutDown just stops it: {@link ContainerShutdown} then ends the
- * containers.
+ * containers. Only static pods get their workers before, since the machine itself knows all of them.
  *
  * <h2>How a pod gets its worker</h2>
  *
@@ -94,12 +94,13 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private final PodIndex index = new PodIndex();
     private final AgentSubscriptions subscriptions;
 
-    /** Null while the agent is STARTING. */
+    /** Null until the runtime has listed its containers. */
     private @Nullable Started started;
 
-    /** What exists from SYNCING on. */
-    private record Started(
-            NodeAgentDependencies dependencies, ActorRef<NodeRegistration.Command> registration, PodRouter pods) {}
+    /** Null until the agent is SYNCING. */
+    private @Nullable ActorRef<NodeRegistration.Command> registration;
+
+    private record Started(NodeAgentDependencies dependencies, PodRouter pods, String runtimeVersion) {}
 
     /**
      * The dependencies of an agent.
@@ -138,6 +139,8 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private record Start() implements Command {}
 
     private record Inventory(RuntimeVersion version, RuntimeStatus status, RuntimeListing listing) implements Command {}
+
+    private record CaughtUp() implements Command {}
 
     private record StartFailed(Throwable why) implements Command {}
 
@@ -200,7 +203,8 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
                 getContext().getLog().info("cannot start yet, retrying: {}", Failures.text(why));
                 timers.startSingleTimer(new Start(), START_RETRY);
             }
-            case Inventory inventory -> sync(inventory);
+            case Inventory inventory -> prepare(inventory);
+            case CaughtUp caughtUp -> sync();
             case Synced synced -> pods().synced();
             case PodChanged(var change) -> podChanged(change);
             case ReferenceChanged(var key) -> pods().referenceChanged(key);
@@ -214,7 +218,8 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
             case Replace(var uid) ->
                 pods().replaceWorker(
                                 uid, parts.feed().list(subscriptions.ours()).objects());
-            case Evict(var victim) -> workers.tell(victim.uid(), new PodWorker.Evict(victim.message()));
+            case Evict(var victim) ->
+                workers.tell(victim.uid(), new PodWorker.Evict(victim.message(), victim.graceSeconds()));
             case StopPod(var uid, var order) -> workers.tell(uid, new PodWorker.ShutDown(order));
             case ShutDown(var done) -> {
                 return shutDown(done);
@@ -224,10 +229,18 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     }
 
     private void start() {
+        if (started != null) {
+            getContext()
+                    .pipeToSelf(
+                            parts.feed().catchUp(), (_, why) -> why == null ? new CaughtUp() : new StartFailed(why));
+            return;
+        }
         // With an outdated view, pods would look like the remains of unknown pods.
-        CompletionStage<Command> inventory = parts.feed()
-                .catchUp()
-                .thenCompose(head -> parts.runtime().version())
+        CompletionStage<Long> view = hasStaticPods()
+                ? CompletableFuture.completedFuture(0L)
+                : parts.feed().catchUp();
+        CompletionStage<Command> inventory = view.thenCompose(
+                        head -> parts.runtime().version())
                 .thenCompose(version -> parts.runtime()
                         .status()
                         .thenCombine(list(), (status, listing) -> new Inventory(version, status, listing)));
@@ -238,23 +251,42 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         return RuntimeListing.of(parts.runtime(), parts.settings().name());
     }
 
-    private void sync(Inventory inventory) {
+    private boolean hasStaticPods() {
+        return parts.settings().staticPodPath().isPresent();
+    }
+
+    private void prepare(Inventory inventory) {
         String runtimeVersion = inventory.version().forNodeInfo();
         NodeFacts facts = machine.facts(runtimeVersion, inventory.status());
         NodeAgentDependencies dependencies = NodeAgentDependencies.of(parts, facts, inventory.version(), admitted);
-        ActorRef<NodeRegistration.Command> registration = getContext()
+        PodRouter pods = new PodRouter(dependencies, workers, admitted, index, inventory.listing(), podsOnDisk());
+        started = new Started(dependencies, pods, runtimeVersion);
+        timers.startTimerWithFixedDelay("relist", new Relist(), parts.settings().relistInterval());
+        ActorRef<Command> self = getContext().getSelf();
+        subscriptions.followExits(event -> self.tell(new FromRuntime(event)));
+        parts.assignments().whenPodChanges(uid -> self.tell(new AssignmentChanged(uid)));
+        if (hasStaticPods()) {
+            subscriptions.followStaticPods(change -> self.tell(new PodChanged(change)));
+            start();
+        } else {
+            sync();
+        }
+    }
+
+    private void sync() {
+        String runtimeVersion = started().runtimeVersion();
+        registration = getContext()
                 .spawn(
                         NodeRegistration.create(NodeRegistration.Parts.of(parts), machine, runtimeVersion),
                         "registration");
-        getContext().spawn(FenceKeeper.create(parts, dependencies.fence()), "fence-keeper");
+        getContext().spawn(FenceKeeper.create(parts, started().dependencies().fence()), "fence-keeper");
         getContext().spawn(Housekeeping.create(parts, machine), "housekeeping");
         ActorRef<EvictionRanking.Victim> victims =
                 getContext().messageAdapter(EvictionRanking.Victim.class, Evict::new);
         getContext().spawn(PressureEviction.create(parts, machine, victims), "pressure-eviction");
-        PodRouter pods = new PodRouter(dependencies, workers, admitted, index, inventory.listing(), podsOnDisk());
-        started = new Started(dependencies, registration, pods);
-        subscribe();
-        timers.startTimerWithFixedDelay("relist", new Relist(), parts.settings().relistInterval());
+        ActorRef<Command> self = getContext().getSelf();
+        subscriptions.followReferences(index, key -> self.tell(new ReferenceChanged(key)));
+        subscriptions.followPods(change -> self.tell(new PodChanged(change)), () -> self.tell(new Synced()));
     }
 
     private Set<String> podsOnDisk() {
@@ -264,18 +296,17 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         return uids;
     }
 
-    private void subscribe() {
-        ActorRef<Command> self = getContext().getSelf();
-        subscriptions.followExits(event -> self.tell(new FromRuntime(event)));
-        subscriptions.followReferences(index, key -> self.tell(new ReferenceChanged(key)));
-        parts.assignments().whenPodChanges(uid -> self.tell(new AssignmentChanged(uid)));
-        subscriptions.followPods(change -> self.tell(new PodChanged(change)), () -> self.tell(new Synced()));
+    /** Before SYNCING the agent knows too few pods to weigh their groups. */
+    private void updateQosGroups() {
+        if (registration != null) {
+            started().dependencies().qosGroups().update();
+        }
     }
 
     private void podChanged(Change change) {
         TraceSpan span = Tracing.ofChange(change.revision(), "node-agent");
         pods().podChanged(change);
-        started().dependencies().qosGroups().update();
+        updateQosGroups();
         span.end();
     }
 
@@ -295,7 +326,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     }
 
     private void relisted(RuntimeListing listing) {
-        started().dependencies().qosGroups().update();
+        updateQosGroups();
         pods().relisted(listing);
         started().dependencies().lookAfterLogs().accept(listing);
     }
@@ -316,7 +347,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     }
 
     private Behavior<Command> shutDown(CompletableFuture<Void> done) {
-        if (!isSynced()) {
+        if (!isSynced() || registration == null) {
             done.complete(null);
             return Behaviors.stopped();
         }
@@ -324,7 +355,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         workers.hold(
                 PodShutdown.untilBoot(parts.settings().shutdown(), parts.clock().instant()));
         ActorRef<Command> self = getContext().getSelf();
-        getContext().spawn(NodeShutdown.create(parts, started().registration(), self, done), "shutdown");
+        getContext().spawn(NodeShutdown.create(parts, registration, self, done), "shutdown");
         return this;
     }
 

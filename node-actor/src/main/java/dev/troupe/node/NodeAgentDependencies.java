@@ -57,6 +57,7 @@ record NodeAgentDependencies(
                 readIfThere(settings.hostsFile()),
                 settings.cgroupRoot(),
                 facts.memoryBytes(),
+                SwapSupport.of(settings, facts.machine().swapBytes()),
                 NodeStatusPlan.allocatable(facts),
                 confinement,
                 features,

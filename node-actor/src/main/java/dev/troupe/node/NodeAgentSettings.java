@@ -5,6 +5,7 @@ import dev.troupe.node.plan.assign.CpuSettings;
 import dev.troupe.node.plan.config.CgroupNames;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.config.Swap;
 import dev.troupe.node.plan.eviction.StorageSettings;
 import dev.troupe.node.plan.image.ImageVerification;
 import dev.troupe.node.plan.node.NodeRegistrationSpec;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param registration values for the Node object: {@code taints}, {@code pod-cidr}, {@code annotations}
  * @param endpointPort 0 for none
  * @param singleProcessOomKill empty for the default of the host's control groups
+ * @param staticPodPath empty for no static pods
  * @param maxParallelImagePulls 0 for no limit
  * @param milliCpu 0 for the machine's capacity
  * @param memoryBytes 0 for the machine's capacity
@@ -62,6 +64,8 @@ public record NodeAgentSettings(
         Confinement confinement,
         Duration relistInterval,
         StorageSettings storage,
+        Swap.Behavior swapBehavior,
+        Optional<Path> staticPodPath,
         ImageVerification imageVerification,
         int maxParallelImagePulls,
         ShutdownSettings shutdown) {
@@ -103,6 +107,10 @@ public record NodeAgentSettings(
                 Confinement.of(node),
                 node.getDuration("relist-interval"),
                 StorageSettings.of(node),
+                Swap.Behavior.parse(node.getString("swap-behavior")),
+                Optional.of(node.getString("static-pod-path"))
+                        .filter(path -> !path.isEmpty())
+                        .map(Path::of),
                 ImageVerification.of(node),
                 node.getInt("max-parallel-image-pulls"),
                 ShutdownSettings.of(node));

@@ -6,6 +6,7 @@ import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.eviction.EvictionRanking.Candidate;
 import dev.troupe.node.plan.eviction.EvictionRanking.Shortage;
+import dev.troupe.node.plan.eviction.EvictionRanking.Urgency;
 import dev.troupe.node.plan.eviction.EvictionRanking.Victim;
 import dev.troupe.node.pod.EvictionMetrics;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -30,7 +31,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     /** The same interval as a kubelet. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** How long to wait for the end of an evicted pod, as a kubelet does. */
+    /** How long to wait for the end of an evicted pod after its grace period, as a kubelet does. */
     private static final Duration LONGEST_END = Duration.ofSeconds(30);
 
     private final NodeAgent.Parts parts;
@@ -48,7 +49,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
 
     private record NotMeasured(Throwable why) implements Command {}
 
-    private record Leaving(String uid, Instant since) {}
+    private record Leaving(String uid, Instant until, Urgency urgency) {}
 
     /** @param agent receives the pods to evict */
     static Behavior<Command> create(NodeAgent.Parts parts, Machine machine, ActorRef<Victim> agent) {
@@ -85,8 +86,17 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
 
     private void look() {
         if (leaving != null) {
-            if (isPresent(leaving.uid())
-                    && parts.clock().instant().isBefore(leaving.since().plus(LONGEST_END))) {
+            // A hard threshold does not wait for the grace period that a soft one has given.
+            boolean overtaken = leaving.urgency() == Urgency.SOFT
+                    && machine.shortage()
+                            .filter(found -> found.urgency() == Urgency.HARD)
+                            .isPresent();
+            if (overtaken) {
+                leaving = null;
+                machine.shortage().ifPresent(this::measure);
+                return;
+            }
+            if (isPresent(leaving.uid()) && parts.clock().instant().isBefore(leaving.until())) {
                 return;
             }
             leaving = null;
@@ -114,7 +124,8 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
         if (leaving != null) {
             return; // A slow measurement from before it.
         }
-        EvictionRanking.first(measured, shortage)
+        EvictionRanking.first(
+                        measured, shortage, parts.settings().storage().soft().maxPodGrace())
                 .ifPresentOrElse(
                         victim -> evict(victim, shortage),
                         () -> getContext()
@@ -125,7 +136,8 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     private void evict(Victim victim, Shortage shortage) {
         EvictionMetrics.evicted(shortage);
         getContext().getLog().warn("evicting pod {}: {}", victim.uid(), victim.message());
-        leaving = new Leaving(victim.uid(), parts.clock().instant());
+        Duration grace = Duration.ofSeconds(shortage.urgency() == Urgency.HARD ? 0 : victim.graceSeconds());
+        leaving = new Leaving(victim.uid(), parts.clock().instant().plus(grace).plus(LONGEST_END), shortage.urgency());
         agent.tell(victim);
     }
 }

@@ -15,6 +15,7 @@ import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.node.port.PodAssignments;
+import dev.troupe.node.staticpod.StaticPods;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.NodeLease;
@@ -72,12 +73,15 @@ final class AgentHarness implements AutoCloseable {
     final ActorTestKit testKit;
     private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
     private ActorRef<NodeAgentSupervisor.Command> agent;
+    private ActorRef<Void> keeper;
+    StaticPods statics;
 
     AgentHarness(Path folder, Behaviour behaviour) {
         this(folder, behaviour, "");
     }
 
     /** @param more further settings of {@code troupe.node} */
+    @SuppressWarnings("NullAway.Init") // startAgent sets the fields of the static pods
     AgentHarness(Path folder, Behaviour behaviour, String more) {
         settings = settings(folder, more);
         testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
@@ -101,6 +105,9 @@ final class AgentHarness implements AutoCloseable {
     }
 
     private ActorRef<NodeAgentSupervisor.Command> startAgent() {
+        statics =
+                new StaticPods(NODE, settings.staticPodPath(), settings.paths().state());
+        keeper = testKit.spawn(statics.keeper(cluster, cluster, clock, blocking));
         return testKit.spawn(NodeAgentSupervisor.create(parts(settings)));
     }
 
@@ -109,8 +116,11 @@ final class AgentHarness implements AutoCloseable {
         return new NodeAgent.Parts(
                 settings,
                 Faults.in(ContainerRuntime.class, runtime, runtimeFaults),
-                Faults.in(ObjectClient.class, new CallerClient(UserInfo.node("node-1"), cluster), writeFaults),
-                Faults.in(ChangeFeed.class, cluster, subscriptions),
+                Faults.in(
+                        ObjectClient.class,
+                        statics.client(new CallerClient(UserInfo.node("node-1"), cluster), blocking),
+                        writeFaults),
+                Faults.in(ChangeFeed.class, statics.feed(cluster), subscriptions),
                 volumes,
                 assignments,
                 events,
@@ -123,7 +133,7 @@ final class AgentHarness implements AutoCloseable {
 
     /** As if the agent's process died and restarted: the runtime keeps running. */
     void restartAgent() {
-        testKit.stop(agent);
+        stopAgent();
         ready = new CompletableFuture<>();
         agent = startAgent();
     }
@@ -137,6 +147,7 @@ final class AgentHarness implements AutoCloseable {
 
     /** As if the agent's process died: the runtime keeps running. */
     void stopAgent() {
+        testKit.stop(keeper);
         testKit.stop(agent);
     }
 

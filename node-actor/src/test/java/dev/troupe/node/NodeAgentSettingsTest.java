@@ -8,8 +8,10 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.node.plan.assign.CpuSettings;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.config.Swap;
 import dev.troupe.node.plan.eviction.DiskThresholds;
 import dev.troupe.node.plan.eviction.DiskThresholds.Least;
+import dev.troupe.node.plan.eviction.SoftEviction;
 import dev.troupe.node.plan.eviction.StorageSettings;
 import dev.troupe.node.plan.image.ImageGarbage;
 import dev.troupe.node.plan.image.ImageVerification;
@@ -65,7 +67,10 @@ class NodeAgentSettingsTest {
                                 new Least(0, 100 << 20),
                                 new Least(0, 0),
                                 50,
-                                Duration.ofMinutes(5)),
+                                Duration.ofMinutes(5),
+                                SoftEviction.NONE),
+                        Swap.Behavior.NO_SWAP,
+                        Optional.empty(),
                         new ImageVerification(ImageVerification.Policy.NEVER_VERIFY_PRELOADED_IMAGES, List.of()),
                         5,
                         new ShutdownSettings(Duration.ofSeconds(90), Duration.ofSeconds(30))));

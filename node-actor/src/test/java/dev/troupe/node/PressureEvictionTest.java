@@ -57,7 +57,8 @@ class PressureEvictionTest {
         NodeAgentSettings settings = AgentHarness.settings(
                 folder,
                 "cgroup-root = /t, cgroup-mount = \"" + folder.resolve("cgroup")
-                        + "\", eviction-hard.pid.available = 100");
+                        + "\", eviction-hard.pid.available = 100, eviction-max-pod-grace-period = 20 s"
+                        + ", eviction-soft.memory.available = 1Gi, eviction-soft-grace-period.memory.available = 25 s");
         NodeAgent.Parts parts = harness.parts(settings);
         machine = new Machine(settings, harness.volumes, harness.clock, folder.resolve("proc"));
         ActorRef<Victim> agent = harness.testKit.spawn(Behaviors.receiveMessage(victim -> {
@@ -128,6 +129,22 @@ class PressureEvictionTest {
         leave("small");
         machineHas(ENOUGH_KIBI, 1);
         awaitNoOther();
+    }
+
+    @Test
+    void aSoftThresholdWaitsAndGivesTimeUntilAHardOneIsMet() throws IOException {
+        String large = run("large", "large");
+        machineHas(512 << 10, 1);
+        assertThat(machine.pressures()).containsExactly("MemoryPressure");
+        awaitNoOther();
+        awaitNoOther();
+        awaitVictims(large);
+        assertThat(victims.getFirst().message())
+                .startsWith("The node was low on resource: memory. Threshold quantity: 1Gi, available: 512Mi. ");
+        awaitNoOther();
+        machineHas(LITTLE_KIBI, 1);
+        awaitVictims(large, large);
+        assertThat(victims).extracting(Victim::graceSeconds).containsExactly(20L, 1L);
     }
 
     @Test

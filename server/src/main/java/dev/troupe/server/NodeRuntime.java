@@ -23,6 +23,7 @@ import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.node.server.KubeletReviews;
 import dev.troupe.node.server.KubeletServer;
+import dev.troupe.node.staticpod.StaticPods;
 import dev.troupe.node.upgrade.NodeUpgrades;
 import dev.troupe.node.upgrade.SystemdInstaller;
 import dev.troupe.node.usage.UsageMeter;
@@ -83,6 +84,7 @@ final class NodeRuntime {
     private final ImageStore images;
     private final ImageMounts imageVolumes;
     private final UsageMeter meter;
+    private final StaticPods statics;
     private final NodeDamage damage;
     private final boolean isOfFork;
     private final Executor blocking = Executors.newVirtualThreadPerTaskExecutor();
@@ -104,6 +106,8 @@ final class NodeRuntime {
         this.images = images;
         this.imageVolumes = imageVolumes;
         this.meter = new UsageMeter(settings, runtime, runtimePid);
+        this.statics = new StaticPods(
+                settings.name(), settings.staticPodPath(), settings.paths().state());
         this.damage = new NodeDamage(ChaosSettings.from(config), node.address(), new CrashHold(node.run()), runtime);
         this.isOfFork = config.getBoolean(FORK);
     }
@@ -162,12 +166,15 @@ final class NodeRuntime {
     /** Starts the agent, and the overlay to other nodes. */
     NodeAgentHandle startAgent(
             ActorSystem<?> system,
-            ObjectClient objects,
-            ChangeFeed feed,
+            ObjectClient api,
+            ChangeFeed cluster,
             EventRecorder events,
             NodeLease lease,
             InstantSource clock) {
-        startNetworkServices(system, objects, feed, events, lease, clock);
+        startNetworkServices(system, api, cluster, events, lease, clock);
+        system.systemActorOf(statics.keeper(cluster, api, clock, blocking), "static-pods", Props.empty());
+        ChangeFeed feed = statics.feed(cluster);
+        ObjectClient objects = statics.client(api, blocking);
         EndpointDrain rotation =
                 network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
         DynamicResources claims =
@@ -204,6 +211,16 @@ final class NodeRuntime {
                         ready)),
                 "node-agent",
                 Props.empty());
+        startMeasuring(system, feed, clock);
+        ShutdownSocket.listenUnderSystemd(node.run(), () -> {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            agent.tell(new NodeAgentSupervisor.ShutDown(done));
+            return done;
+        });
+        return new NodeAgentHandle(system, agent, ready);
+    }
+
+    private void startMeasuring(ActorSystem<?> system, ChangeFeed feed, InstantSource clock) {
         system.scheduler()
                 .scheduleWithFixedDelay(
                         Duration.ZERO,
@@ -212,12 +229,6 @@ final class NodeRuntime {
                         system.executionContext());
         MailboxMetrics.follow(system);
         AddressCheck.repeat(system, node.address(), blocking);
-        ShutdownSocket.listenUnderSystemd(node.run(), () -> {
-            CompletableFuture<Void> done = new CompletableFuture<>();
-            agent.tell(new NodeAgentSupervisor.ShutDown(done));
-            return done;
-        });
-        return new NodeAgentHandle(system, agent, ready);
     }
 
     private void startNetworkServices(
@@ -232,7 +243,7 @@ final class NodeRuntime {
             Reachability reachability =
                     new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
             pods.startServices(system, settings, reachability, feed, omissions, blocking);
-            pods.startPolicies(system, feed, omissions, blocking);
+            pods.startPolicies(system, statics.feedWithOwnKeys(feed), omissions, blocking);
             IngressWiring.start(system, node, ingress, feed, events, pods.taken(), reachability);
             PortCondition.keep(system, node.name(), pods.taken()::told, objects, feed, clock);
         });
@@ -254,7 +265,7 @@ final class NodeRuntime {
     }
 
     NodeAccess access(ChangeFeed feed) {
-        return new AgentAccess(settings, runtime, feed, meter);
+        return new AgentAccess(settings, runtime, statics.feed(feed), meter);
     }
 
     /** Starts to serve a kubelet's API. */

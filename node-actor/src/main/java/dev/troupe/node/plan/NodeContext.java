@@ -3,6 +3,7 @@ package dev.troupe.node.plan;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.DnsPlan;
 import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.config.Swap;
 import dev.troupe.node.plan.node.NodeFeatures;
 import dev.troupe.node.port.DnsConfig;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -20,6 +21,7 @@ import java.util.Map;
  * @param hostsFile the node's own /etc/hosts
  * @param cgroupRoot the parent of the pods' control groups, as {@code /troupe/node-1}
  * @param memoryBytes the node's capacity
+ * @param swap what containers may use of it
  * @param allocatable what pods may use
  * @param confinement of pods that do not set their own
  * @param features those that not every machine has
@@ -33,6 +35,7 @@ public record NodeContext(
         String hostsFile,
         String cgroupRoot,
         long memoryBytes,
+        Swap swap,
         Map<String, Quantity> allocatable,
         Confinement confinement,
         NodeFeatures features,

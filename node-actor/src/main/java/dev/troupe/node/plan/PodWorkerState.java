@@ -150,6 +150,11 @@ public record PodWorkerState(
         public static Ended evicted(String message, boolean disrupted) {
             return new Ended("Failed", EVICTED, message, EVICTION_GRACE_SECONDS, disrupted);
         }
+
+        /** The same end with another grace period. */
+        public Ended within(long seconds) {
+            return new Ended(phase, reason, message, seconds, disrupted);
+        }
     }
 
     public boolean busy(String key) {

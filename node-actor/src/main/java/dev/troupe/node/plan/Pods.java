@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Shared queries about pods. */
 public final class Pods {
     private static final long DEFAULT_GRACE_SECONDS = 30;
+    private static final int STATIC_UID_LENGTH = 32;
 
     private Pods() {}
 
@@ -150,7 +152,16 @@ public final class Pods {
 
     /** Whether the system needs the pod: the node never evicts it, and accepts it under pressure. */
     public static boolean isCritical(Pod pod) {
-        return priority(pod) >= SystemPriorities.LOWEST;
+        return priority(pod) >= SystemPriorities.LOWEST
+                || isStaticUid(pod.getMetadata().getUid());
+    }
+
+    /**
+     * Whether this is the uid of a static pod: 32 hexadecimal digits, as with a kubelet. Those of the API have hyphens.
+     * Unlike an annotation, no user can choose a uid.
+     */
+    public static boolean isStaticUid(@Nullable String uid) {
+        return uid != null && uid.length() == STATIC_UID_LENGTH && uid.chars().allMatch(HexFormat::isHexDigit);
     }
 
     /** The pod's grace period in seconds. */

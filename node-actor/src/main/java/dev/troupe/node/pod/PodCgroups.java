@@ -234,6 +234,9 @@ public final class PodCgroups {
         if (Files.isDirectory(memory)) {
             Path group = memory.resolve(path.substring(1));
             Files.createDirectories(group);
+            // Cgroup v1 cannot forbid swap. The containers' groups inherit this, which avoids it while there is a
+            // choice.
+            write(group, "memory.swappiness", "0");
             if (limits.memoryLimitBytes() > 0) {
                 write(group, "memory.limit_in_bytes", Long.toString(limits.memoryLimitBytes()));
             }

@@ -115,7 +115,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     public record ReferencesChanged() implements Command {}
 
     /** The node needs the pod's resources. */
-    public record Evict(String message) implements Command {}
+    public record Evict(String message, long graceSeconds) implements Command {}
 
     /** The machine shuts down. */
     public record ShutDown(PodShutdown order) implements Command {}
@@ -186,7 +186,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
                 events.warning(why.reason(), why.message());
             }
             case ReferencesChanged changed -> tracker.referencesChanged();
-            case Evict(var message) -> tracker.evict(message, events);
+            case Evict(var message, long grace) -> tracker.evict(message, grace, events);
             case ShutDown(var order) -> tracker.shutDown(order);
             case LookAgain again -> observations.observe();
             case Ended(var id) -> observations.observeExit(id);

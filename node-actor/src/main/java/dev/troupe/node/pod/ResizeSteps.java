@@ -92,7 +92,7 @@ final class ResizeSteps {
     }
 
     private LinuxResources wanted(Pod pod, Container container) {
-        return CgroupPlan.container(pod, container, node.memoryBytes(), cgroups.oomVictims());
+        return CgroupPlan.container(pod, container, node, cgroups.oomVictims());
     }
 
     private void restore(Pod pod, String limit) {

@@ -315,11 +315,13 @@ final class WorkerStateTracker {
         return unmet != null && !now.isBefore(unmet.retryAt());
     }
 
-    /** Ends the pod because the node lacks resources, if it has not ended already. */
-    void evict(String message, PodEvents events) {
+    /** Ends the pod because the node lacks resources, if it has not ended already. A later eviction can be faster. */
+    void evict(String message, long graceSeconds, PodEvents events) {
         if (ended == null) {
-            ended = PodWorkerState.Ended.evicted(message, true);
+            ended = PodWorkerState.Ended.evicted(message, true).within(graceSeconds);
             events.warning(PodWorkerState.Ended.EVICTED, message);
+        } else if (ended.graceSeconds() instanceof Long before && graceSeconds < before) {
+            ended = ended.within(graceSeconds);
         }
     }
 

@@ -45,6 +45,20 @@ public record LinuxResources(
                 cpuShares, cpuQuotaMicros, cpuPeriodMicros, memoryLimitBytes, oomScoreAdj, "", "", Map.of(), Map.of());
     }
 
+    /** The same limits with other files of cgroup v2. */
+    public LinuxResources withUnified(Map<String, String> others) {
+        return new LinuxResources(
+                cpuShares,
+                cpuQuotaMicros,
+                cpuPeriodMicros,
+                memoryLimitBytes,
+                oomScoreAdj,
+                cpusetCpus,
+                cpusetMems,
+                hugepageLimitBytes,
+                others);
+    }
+
     /** The same limits on other CPUs, as {@code 0-3,5}. In an update, empty leaves the CPUs as they are. */
     public LinuxResources withCpusetCpus(String other) {
         return new LinuxResources(

@@ -12,6 +12,7 @@ import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodAction;
 import dev.troupe.node.plan.config.Confinement;
 import dev.troupe.node.plan.config.PodPaths;
+import dev.troupe.node.plan.config.Swap;
 import dev.troupe.node.plan.node.NodeFeatures;
 import dev.troupe.node.port.DnsConfig;
 import dev.troupe.testkit.ManualClock;
@@ -83,6 +84,7 @@ class ResizeStepsTest {
                 "",
                 "/t",
                 1L << 30,
+                Swap.UNLIMITABLE,
                 Map.of(),
                 Confinement.NONE,
                 new NodeFeatures(false, false, false),

@@ -1,5 +1,6 @@
 package dev.troupe.node.plan.config;
 
+import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.OomVictims;
 import dev.troupe.node.port.LinuxResources;
@@ -87,6 +88,12 @@ public final class CgroupPlan {
         long quota = quota(limitWithOverhead(pod, Quantities.CPU));
         return LinuxResources.of(
                 shares(Quantities.podRequest(pod, Quantities.CPU)), quota, quota == 0 ? 0 : PERIOD_MICROS, memory, 0);
+    }
+
+    /** The limits of a container on this node, with that of its swap. */
+    public static LinuxResources container(Pod pod, Container container, NodeContext node, OomVictims victims) {
+        return node.swap()
+                .limit(container(pod, container, node.memoryBytes(), victims), pod, container, node.memoryBytes());
     }
 
     /**

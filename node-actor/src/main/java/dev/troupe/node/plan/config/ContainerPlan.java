@@ -86,7 +86,7 @@ public final class ContainerPlan {
                 labels(container),
                 annotations(container, attempt),
                 PodPaths.log(container.getName(), attempt),
-                CgroupPlan.container(pod, container, node.memoryBytes(), oomVictims)
+                CgroupPlan.container(pod, container, node, oomVictims)
                         .withHugepageLimits(HugePages.limits(pod, container, node.allocatable())),
                 new SecurityPlan(pod, node).container(container, image, target));
     }

@@ -1,11 +1,7 @@
 package dev.troupe.node.plan.eviction;
 
 import com.typesafe.config.Config;
-import dev.troupe.node.disk.DiskSpace;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** How much of the node's file systems must be free, by the signals of a kubelet's {@code evictionHard}. */
 public record DiskThresholds(Least nodeBytes, Least nodeInodes, Least imageBytes, Least imageInodes) {
@@ -31,15 +27,13 @@ public record DiskThresholds(Least nodeBytes, Least nodeInodes, Least imageBytes
             return all > 0 && free < least(all);
         }
 
-        private double least(long all) {
-            return Math.max(amount, part * all);
+        /** The amount, for a resource of this size. */
+        long of(long all) {
+            return (long) least(all);
         }
 
-        /** The shortage of a resource of which this much is free; empty if that is enough. */
-        public Optional<EvictionRanking.Shortage> shortage(String resource, long free, long all) {
-            return isMet(free, all)
-                    ? Optional.of(new EvictionRanking.Shortage(resource, (long) least(all), free))
-                    : Optional.empty();
+        private double least(long all) {
+            return Math.max(amount, part * all);
         }
     }
 
@@ -50,23 +44,5 @@ public record DiskThresholds(Least nodeBytes, Least nodeInodes, Least imageBytes
                 Least.parse(evictionHard.getString("nodefs.inodesFree")),
                 Least.parse(evictionHard.getString("imagefs.available")),
                 Least.parse(evictionHard.getString("imagefs.inodesFree")));
-    }
-
-    /** The scarce resources of the file system with the pods' volumes and logs, as events name them. */
-    public List<EvictionRanking.Shortage> shortagesOfNode(DiskSpace space) {
-        return shortages(nodeBytes, nodeInodes, space);
-    }
-
-    /** The scarce resources of the file system with images and the containers' own files, as events name them. */
-    public List<EvictionRanking.Shortage> shortagesOfImages(DiskSpace space) {
-        return shortages(imageBytes, imageInodes, space);
-    }
-
-    private static List<EvictionRanking.Shortage> shortages(Least bytes, Least inodes, DiskSpace space) {
-        return Stream.of(
-                        bytes.shortage(EvictionRanking.DISK, space.availableBytes(), space.bytes()),
-                        inodes.shortage(EvictionRanking.INODES, space.freeInodes(), space.inodes()))
-                .flatMap(Optional::stream)
-                .toList();
     }
 }

@@ -5,6 +5,7 @@ import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.Quantities;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -23,13 +24,26 @@ public final class EvictionRanking {
 
     private EvictionRanking() {}
 
+    /** Which threshold a shortage has met, the most urgent first. */
+    public enum Urgency {
+        HARD,
+        SOFT,
+        /** A soft one whose grace period still lasts: the node reports pressure, but evicts no pod. */
+        WAITING
+    }
+
     /**
      * A scarce resource.
      *
      * @param resource as events name it: {@link #MEMORY}, {@link #DISK}, {@link #INODES} or {@link #PIDS}
      * @param threshold the least amount that must be free
      */
-    public record Shortage(String resource, long threshold, long available) {
+    public record Shortage(String resource, long threshold, long available, Urgency urgency) {
+        /** Below a hard threshold. */
+        public Shortage(String resource, long threshold, long available) {
+            this(resource, threshold, available, Urgency.HARD);
+        }
+
         /** The reason of an eviction, in a kubelet's words. */
         String message(Pod pod, Map<String, Long> used) {
             StringBuilder text = new StringBuilder("The node was low on resource: " + resource
@@ -65,11 +79,16 @@ public final class EvictionRanking {
      */
     public record Candidate(Pod pod, long usage, Map<String, Long> containers) {}
 
-    /** The pod to evict, and why. */
-    public record Victim(String uid, String message) {}
+    /** The pod to evict, why, and how long its containers may take to end. */
+    public record Victim(String uid, String message, long graceSeconds) {}
 
-    /** The first pod to evict; empty if only system-critical pods are left. */
-    public static Optional<Victim> first(Collection<Candidate> candidates, Shortage shortage) {
+    /**
+     * The first pod to evict; empty if only system-critical pods are left.
+     *
+     * @param maxPodGrace see {@link SoftEviction}
+     */
+    public static Optional<Victim> first(Collection<Candidate> candidates, Shortage shortage, Duration maxPodGrace) {
+        long longest = shortage.urgency() == Urgency.HARD ? 0 : maxPodGrace.toSeconds();
         Comparator<Candidate> within = Comparator.comparing(candidate ->
                 !shortage.resource().equals(PIDS) && candidate.usage() <= request(candidate, shortage.resource()));
         Comparator<Candidate> excess =
@@ -80,7 +99,8 @@ public final class EvictionRanking {
                         .thenComparing(excess.reversed()))
                 .map(candidate -> new Victim(
                         candidate.pod().getMetadata().getUid(),
-                        shortage.message(candidate.pod(), candidate.containers())));
+                        shortage.message(candidate.pod(), candidate.containers()),
+                        Math.max(1, Math.min(longest, Pods.graceSeconds(candidate.pod())))));
     }
 
     private static long request(Candidate candidate, String resource) {

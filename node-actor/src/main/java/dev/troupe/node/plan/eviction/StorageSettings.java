@@ -18,7 +18,8 @@ public record StorageSettings(
         DiskThresholds.Least memory,
         DiskThresholds.Least pids,
         int mostImagesTold,
-        Duration pressureTransition) {
+        Duration pressureTransition,
+        SoftEviction soft) {
 
     /** @param node the object {@code troupe.node} */
     public static StorageSettings of(Config node) {
@@ -32,6 +33,7 @@ public record StorageSettings(
                 DiskThresholds.Least.parse(node.getString("eviction-hard.memory.available")),
                 DiskThresholds.Least.parse(node.getString("eviction-hard.pid.available")),
                 node.getInt("node-status-max-images"),
-                node.getDuration("eviction-pressure-transition-period"));
+                node.getDuration("eviction-pressure-transition-period"),
+                SoftEviction.of(node));
     }
 }

@@ -53,7 +53,8 @@ public record NodeFacts(
             String kernelVersion,
             String osImage,
             String architecture,
-            String agentVersion) {}
+            String agentVersion,
+            long swapBytes) {}
 
     /** Which of the node's resources are scarce, or were until recently. */
     public record Pressure(boolean memory, boolean pid) {

@@ -131,6 +131,12 @@ public final class NodeStatusPlan {
                 .put("operatingSystem", "linux")
                 .put("osImage", machine.osImage())
                 .put("systemUUID", machine.systemUuid());
+        if (machine.swapBytes() > 0) {
+            // Parsed, as the sizes of images are.
+            Json.child(status, "nodeInfo")
+                    .putObject("swap")
+                    .set("capacity", Json.read(Long.toString(machine.swapBytes())));
+        }
         status.set("runtimeHandlers", handlers(facts.runtime(), current.path("runtimeHandlers")));
         ArrayNode inUse = status.putArray("volumesInUse");
         facts.volumesInUse().forEach(inUse::add);

@@ -21,6 +21,7 @@ class ConfinementTest {
                 ContainerPlanTest.NODE.hostsFile(),
                 ContainerPlanTest.NODE.cgroupRoot(),
                 ContainerPlanTest.NODE.memoryBytes(),
+                Swap.UNLIMITABLE,
                 ContainerPlanTest.NODE.allocatable(),
                 new Confinement(true, true, 100).where(appArmor),
                 new NodeFeatures(appArmor, false, false),

@@ -39,6 +39,7 @@ class ContainerPlanTest {
             "127.0.0.1 localhost\n",
             "/troupe/node-1",
             4L << 30,
+            Swap.UNLIMITABLE,
             Map.of("cpu", new Quantity("2"), "memory", new Quantity("4Gi")),
             Confinement.NONE,
             new NodeFeatures(false, false, false),

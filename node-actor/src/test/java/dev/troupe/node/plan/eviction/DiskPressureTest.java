@@ -2,8 +2,6 @@ package dev.troupe.node.plan.eviction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
-import dev.troupe.node.disk.DiskSpace;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -12,33 +10,6 @@ import org.junit.jupiter.api.Test;
 class DiskPressureTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Duration TRANSITION = Duration.ofMinutes(5);
-    private static final DiskThresholds THRESHOLDS =
-            DiskThresholds.of(ConfigFactory.load().getConfig("troupe.node.eviction-hard"));
-
-    @Test
-    void tellsWhatRunsShortByAKubeletsThresholds() {
-        assertThat(THRESHOLDS.shortagesOfNode(new DiskSpace(1000, 100, 100, 5))).isEmpty();
-        assertThat(THRESHOLDS.shortagesOfNode(new DiskSpace(1000, 99, 100, 4)))
-                .containsExactly(
-                        new EvictionRanking.Shortage("ephemeral-storage", 100, 99),
-                        new EvictionRanking.Shortage("inodes", 5, 4));
-        assertThat(THRESHOLDS.shortagesOfImages(new DiskSpace(1000, 150, 100, 5)))
-                .isEmpty();
-        assertThat(THRESHOLDS.shortagesOfImages(new DiskSpace(1000, 149, 0, 0)))
-                .containsExactly(new EvictionRanking.Shortage("ephemeral-storage", 150, 149));
-    }
-
-    @Test
-    void takesAmountsToo() {
-        DiskThresholds thresholds = DiskThresholds.of(ConfigFactory.parseString(
-                "nodefs { available = 1Ki, inodesFree = 10 }, imagefs { available = 0%, inodesFree = 0% }"));
-        assertThat(thresholds.shortagesOfNode(new DiskSpace(10_000, 1024, 100, 10)))
-                .isEmpty();
-        assertThat(thresholds.shortagesOfNode(new DiskSpace(10_000, 1023, 100, 9)))
-                .hasSize(2);
-        assertThat(thresholds.shortagesOfImages(new DiskSpace(10_000, 0, 100, 0)))
-                .isEmpty();
-    }
 
     @Test
     void comesOnlyWhereRemovingImagesDidNotHelp() {

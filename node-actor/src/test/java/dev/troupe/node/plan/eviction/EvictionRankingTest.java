@@ -7,6 +7,7 @@ import dev.troupe.node.plan.eviction.EvictionRanking.Candidate;
 import dev.troupe.node.plan.eviction.EvictionRanking.Shortage;
 import dev.troupe.node.plan.eviction.EvictionRanking.Victim;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class EvictionRankingTest {
     }
 
     private String next() {
-        Victim victim = EvictionRanking.first(candidates, MEMORY).orElseThrow();
+        Victim victim = EvictionRanking.first(candidates, MEMORY, Duration.ZERO).orElseThrow();
         candidates.removeIf(candidate -> candidate.pod().getMetadata().getUid().equals(victim.uid()));
         return victim.uid();
     }
@@ -42,7 +43,7 @@ class EvictionRankingTest {
         pod("large", 0, 100, 300);
         pod("critical", 2_000_000_000, 0, 5000);
         assertThat(List.of(next(), next(), next(), next())).containsExactly("large", "small", "important", "within");
-        assertThat(EvictionRanking.first(candidates, MEMORY)).isEmpty();
+        assertThat(EvictionRanking.first(candidates, MEMORY, Duration.ZERO)).isEmpty();
     }
 
     @Test
@@ -50,7 +51,7 @@ class EvictionRankingTest {
         pod("few", 0, 0, 1);
         pod("many", 0, 0, 2);
         pod("important", 1, 0, 3);
-        Victim victim = EvictionRanking.first(candidates, new Shortage("pids", 1000, 999))
+        Victim victim = EvictionRanking.first(candidates, new Shortage("pids", 1000, 999), Duration.ZERO)
                 .orElseThrow();
         assertThat(victim.uid()).isEqualTo("many");
         assertThat(victim.message())
@@ -60,7 +61,7 @@ class EvictionRankingTest {
     @Test
     void theMessageNamesTheAmounts() {
         pod("one", 0, 0, 200);
-        assertThat(EvictionRanking.first(candidates, MEMORY).map(Victim::message))
+        assertThat(EvictionRanking.first(candidates, MEMORY, Duration.ZERO).map(Victim::message))
                 .isEqualTo(
                         Optional.of("The node was low on resource: memory. Threshold quantity: 100Mi, available: 50Mi."
                                 + " Container main was using 200Mi, request is 0, has larger consumption of memory. "));

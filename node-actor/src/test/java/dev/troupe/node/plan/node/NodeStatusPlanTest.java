@@ -39,7 +39,7 @@ class NodeStatusPlanTest {
                 500,
                 1L << 30,
                 0,
-                new NodeFacts.Machine("m", "u", "b", "6.1.0", "Debian", "amd64", "v1.36.0-troupe"),
+                new NodeFacts.Machine("m", "u", "b", "6.1.0", "Debian", "amd64", "v1.36.0-troupe", 1 << 30),
                 "containerd://1.6.20",
                 runtime,
                 NodeFacts.Pressure.NONE,

@@ -1,0 +1,31 @@
+package dev.troupe.node.plan.eviction;
+
+/** What a node measures to decide on evictions. */
+public enum EvictionSignal {
+    MEMORY("memory.available", EvictionRanking.MEMORY),
+    /** What is left of the pods' common limit. It has the settings of {@link #MEMORY}. */
+    ALLOCATABLE_MEMORY("memory.available", EvictionRanking.MEMORY),
+    PIDS("pid.available", EvictionRanking.PIDS),
+    NODE_BYTES("nodefs.available", EvictionRanking.DISK),
+    NODE_INODES("nodefs.inodesFree", EvictionRanking.INODES),
+    IMAGE_BYTES("imagefs.available", EvictionRanking.DISK),
+    IMAGE_INODES("imagefs.inodesFree", EvictionRanking.INODES);
+
+    private final String setting;
+    private final String resource;
+
+    EvictionSignal(String setting, String resource) {
+        this.setting = setting;
+        this.resource = resource;
+    }
+
+    /** Its name in the settings, as in a kubelet's. */
+    public String setting() {
+        return setting;
+    }
+
+    /** See {@link EvictionRanking.Shortage#resource}. */
+    public String resource() {
+        return resource;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.troupe.node.staticpod;
+
+import dev.troupe.node.plan.staticpod.Manifest;
+import dev.troupe.protocol.log.FailureLog;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the manifests of static pods. A file, or its absence, counts only when two readings in a row agree: the first
+ * half of a YAML file is often valid too, and editors remove a file before they write it. Blocks; for one thread at a time.
+ */
+final class ManifestFolder {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(ManifestFolder.class), "node-agent");
+    private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
+    private static final int LARGEST_BYTES = 1 << 20;
+
+    private final Optional<Path> folder;
+    private final String node;
+    private Map<String, Reading> before = Map.of();
+
+    /** @param folder empty for one without files */
+    ManifestFolder(Optional<Path> folder, String node) {
+        this.folder = folder;
+        this.node = node;
+    }
+
+    /** @param manifest null if the file is broken */
+    private record Reading(String content, @Nullable Manifest manifest) {}
+
+    /** See {@link ManifestPlan#steps}. */
+    record Content(Map<String, Manifest> valid, Set<String> unsure) {}
+
+    /** @throws IOException if the folder exists, but cannot be listed */
+    Content read() throws IOException {
+        Map<String, Reading> readings = new HashMap<>();
+        Map<String, Manifest> valid = new HashMap<>();
+        Set<String> unsure = new HashSet<>(before.keySet());
+        for (Path file : files()) {
+            String name = file.getFileName().toString();
+            Reading last = before.get(name);
+            Reading reading = read(file, last);
+            readings.put(name, reading);
+            if (last != null && last.content().equals(reading.content()) && reading.manifest() != null) {
+                valid.put(name, reading.manifest());
+                unsure.remove(name);
+            } else {
+                unsure.add(name);
+            }
+        }
+        before = readings;
+        return new Content(valid, unsure);
+    }
+
+    private List<Path> files() throws IOException {
+        if (folder.isEmpty() || Files.notExists(folder.get())) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder.get())) {
+            return files.filter(ManifestFolder::isManifest).toList();
+        }
+    }
+
+    private static boolean isManifest(Path file) {
+        String name = file.getFileName().toString();
+        return !name.startsWith(".") && ENDINGS.stream().anyMatch(name::endsWith);
+    }
+
+    private Reading read(Path file, @Nullable Reading last) {
+        String content = "";
+        try {
+            byte[] bytes = bytes(file);
+            content = new String(bytes, StandardCharsets.ISO_8859_1);
+            boolean known = last != null && !content.isEmpty() && last.content().equals(content);
+            return last != null && known ? last : new Reading(content, Manifest.parse(bytes, node));
+        } catch (IOException | RuntimeException e) {
+            FAILURES.warn("use the static pod in", file, e);
+            return new Reading(content, null);
+        }
+    }
+
+    private static byte[] bytes(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("it is no regular file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
+            if (bytes.length > LARGEST_BYTES) {
+                throw new IOException("it is larger than 1 MiB");
+            }
+            return bytes;
+        }
+    }
+}
