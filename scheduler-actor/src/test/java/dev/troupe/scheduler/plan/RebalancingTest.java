@@ -121,6 +121,13 @@ class RebalancingTest {
         assertThat(ways()).isEmpty();
     }
 
+    @Test
+    void leavesPodsWithResourceClaims() {
+        nodes("a", "b");
+        workload("web", pod -> pod.with(tree -> tree.withArray("/spec/resourceClaims").addObject().put("name", "gpu").put("resourceClaimName", "c")), "a", "a");
+        assertThat(ways()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"nfs, 1", "hostPath, 0", "local, 0"})
     void looksAtTheVolumeOfAClaim(String type, int moves) {

@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
             JobsBenchmark.class,
             DaemonSetsBenchmark.class,
             QuotasBenchmark.class,
+            ClaimsBenchmark.class,
             PlanBenchmark.class,
             CustomResourcesBenchmark.class,
             VolumesBenchmark.class,
