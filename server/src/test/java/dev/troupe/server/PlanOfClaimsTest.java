@@ -16,6 +16,19 @@ import static dev.troupe.server.PlannedCluster.pods;
 class PlanOfClaimsTest {
     private static final String CLASS = """
             ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: allocate}
+            rules: [{apiGroups: [resource.k8s.io], resources: [resourceclaims/binding], verbs: [patch]}]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: allocate}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: allocate}
+            subjects:
+            - {kind: User, name: "system:kube-scheduler"}
+            - {kind: Group, name: "system:serviceaccounts:kube-system"}
+            ---
             apiVersion: resource.k8s.io/v1
             kind: DeviceClass
             metadata: {name: gpu}

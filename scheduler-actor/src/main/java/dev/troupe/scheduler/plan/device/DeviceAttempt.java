@@ -225,6 +225,6 @@ public final class DeviceAttempt {
         }
         return classes.isEmpty()
                 ? null
-                : extendedClaims.computeIfAbsent(classes, missing -> ExtendedClaim.of(pod.object(), classes));
+                : extendedClaims.computeIfAbsent(classes, missing -> ExtendedClaim.of(pod.object(), classes, table));
     }
 }

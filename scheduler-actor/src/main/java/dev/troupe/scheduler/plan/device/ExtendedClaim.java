@@ -31,8 +31,8 @@ record ExtendedClaim(DeviceClaim claim, ObjectNode status) {
     private record Need(String request, long count) {}
 
     /** @param classes the name of the class of each resource */
-    static ExtendedClaim of(StoredObject pod, Map<String, String> classes) {
-        ResourceKey key = key(pod);
+    static ExtendedClaim of(StoredObject pod, Map<String, String> classes, DeviceTable table) {
+        ResourceKey key = key(pod, table);
         ObjectNode status = Json.object().put("resourceClaimName", key.name());
         ArrayNode mappings = status.putArray("requestMappings");
         PodSpecView spec = pod.asPod().spec();
@@ -65,12 +65,17 @@ record ExtendedClaim(DeviceClaim claim, ObjectNode status) {
         return new ExtendedClaim(new DeviceClaim(StoredObject.of(key, claim)), status);
     }
 
-    /** The same for one version of a pod, so that a repeated creation makes no second claim. */
-    private static ResourceKey key(StoredObject pod) {
+    /** The same in each attempt, so that a repeated creation makes no second claim. */
+    private static ResourceKey key(StoredObject pod, DeviceTable table) {
         String prefix = pod.key().name() + "-extended-resources-";
         prefix = prefix.substring(0, Math.min(prefix.length(), LONGEST_PREFIX));
-        int number = SUFFIXES + Math.floorMod(Objects.hash(pod.header().uid(), pod.revision()), 35 * SUFFIXES);
-        return new ResourceKey(Resources.RESOURCE_CLAIMS, pod.key().namespace(), prefix + Integer.toString(number, 36));
+        for (int collisions = 0; ; collisions++) {
+            int number = SUFFIXES + Math.floorMod(Objects.hash(pod.header().uid(), collisions), 35 * SUFFIXES);
+            ResourceKey key = new ResourceKey(Resources.RESOURCE_CLAIMS, pod.key().namespace(), prefix + Integer.toString(number, 36));
+            if (table.claim(key) == null && !table.isHeld(key)) {
+                return key;
+            }
+        }
     }
 
     /** The requests for one resource. Adds to the mappings which container uses which. */

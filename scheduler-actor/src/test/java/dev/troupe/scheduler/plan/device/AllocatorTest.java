@@ -223,7 +223,7 @@ class AllocatorTest {
                 {'initContainers':[{'name':'big',%s},{'name':'side','restartPolicy':'Always',%s},{'name':'late',%s}],
                  'containers':[{'name':'main',%s}]}""".formatted(
                                 asks.formatted(4), asks.formatted(1), asks.formatted(2), asks.formatted(1))))));
-        ExtendedClaim extended = ExtendedClaim.of(pod, Map.of("x.io/gpu", "gpu"));
+        ExtendedClaim extended = ExtendedClaim.of(pod, Map.of("x.io/gpu", "gpu"), nodes.devices());
         assertThat(extended.claim().wishes().path("requests"))
                 .extracting(each -> Json.text(each, "name") + '=' + each.at("/exactly/count"))
                 .containsExactly("container-0-request-1=2", "container-1-request-1=1", "container-3-request-1=1");
