@@ -1,16 +1,16 @@
 package dev.troupe.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import static dev.troupe.server.PlannedCluster.ADMIN;
 import static dev.troupe.server.PlannedCluster.deployment;
 import static dev.troupe.server.PlannedCluster.findings;
 import static dev.troupe.server.PlannedCluster.message;
 import static dev.troupe.server.PlannedCluster.ofNodes;
 import static dev.troupe.server.PlannedCluster.pods;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Plans for pods with devices. The claim controller, the scheduler and the API's rules are the real ones. */
 class PlanOfClaimsTest {
@@ -63,8 +63,9 @@ class PlanOfClaimsTest {
     @Test
     void aDrainFindsDevicesForOnlySomePods() {
         cluster.create(CLASS + slice("node-1", "{name: a}, {name: b}"));
-        cluster.create(deployment("train", 2, "1m", "", "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]"));
-        cluster.create(slice("node-2", "{name: a}"));
+        cluster.create(
+                deployment("train", 2, "1m", "", "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]"));
+        cluster.create(slice("node-2", "{name: a, bindingConditions: [Attached], bindingFailureConditions: [Broken]}"));
         JsonNode report = cluster.plan(ofNodes("drain", "node-1"), ADMIN);
         assertThat(pods(report)).containsExactly("train restart=1 start=0 stop=1");
         assertThat(message(report, "no-node train")).contains("cannot allocate all claims");
@@ -72,7 +73,8 @@ class PlanOfClaimsTest {
 
     @Test
     void podsOfASharedClaimMoveWhenTheLastHasLeft() {
-        cluster.create(CLASS + slice("node-1", "{name: a, allowMultipleAllocations: true, capacity: {memory: {value: 8Gi}}}") + """
+        cluster.create(CLASS
+                + slice("node-1", "{name: a, allowMultipleAllocations: true, capacity: {memory: {value: 8Gi}}}") + """
                 ---
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceClaim
@@ -100,6 +102,7 @@ class PlanOfClaimsTest {
                     spec: {containers: [{name: c, image: one, resources: {limits: {example.com/gpu: 1}}}]}
                 """);
         cluster.create(slice("node-2", "{name: a}"));
-        assertThat(pods(cluster.plan(ofNodes("drain", "node-1"), ADMIN))).containsExactly("plain restart=1 start=0 stop=0");
+        assertThat(pods(cluster.plan(ofNodes("drain", "node-1"), ADMIN)))
+                .containsExactly("plain restart=1 start=0 stop=0");
     }
 }

@@ -124,7 +124,14 @@ class RebalancingTest {
     @Test
     void leavesPodsWithResourceClaims() {
         nodes("a", "b");
-        workload("web", pod -> pod.with(tree -> tree.withArray("/spec/resourceClaims").addObject().put("name", "gpu").put("resourceClaimName", "c")), "a", "a");
+        workload(
+                "web",
+                pod -> pod.with(tree -> tree.withArray("/spec/resourceClaims")
+                        .addObject()
+                        .put("name", "gpu")
+                        .put("resourceClaimName", "c")),
+                "a",
+                "a");
         assertThat(ways()).isEmpty();
     }
 

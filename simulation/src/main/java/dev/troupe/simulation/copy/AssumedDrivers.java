@@ -1,6 +1,5 @@
 package dev.troupe.simulation.copy;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,15 +25,19 @@ final class AssumedDrivers {
     private AssumedDrivers() {}
 
     static void start(ObjectClient entities, ChangeFeed feed, SimulatedTime time, EventRecorder events) {
-        FeedFilter attaching = FeedFilter.of(Resources.RESOURCE_CLAIMS).matching(claim -> claim.mentions("\"bindingConditions\":["));
+        FeedFilter attaching =
+                FeedFilter.of(Resources.RESOURCE_CLAIMS).matching(claim -> claim.mentions("\"bindingConditions\":["));
         feed.follow(attaching, change -> {
             StoredObject claim = change.object();
             if (change.type() == Change.Type.ADDED) {
-                time.after(Duration.ofSeconds(1), () -> entities.write(report(claim, time.instant())).whenComplete((_, failure) -> {
-                    if (failure != null && !ObjectWriter.isExpected(failure)) {
-                        events.record(claim, "", "Warning", "DeviceBindingFailed", Failures.text(failure), "driver");
-                    }
-                }));
+                time.after(
+                        Duration.ofSeconds(1),
+                        () -> entities.write(report(claim, time.instant())).whenComplete((_, failure) -> {
+                            if (failure != null && !ObjectWriter.isExpected(failure)) {
+                                events.record(
+                                        claim, "", "Warning", "DeviceBindingFailed", Failures.text(failure), "driver");
+                            }
+                        }));
             }
         });
     }
@@ -46,11 +49,17 @@ final class AssumedDrivers {
             List<String> conditions = Json.texts(result.path("bindingConditions"));
             if (!conditions.isEmpty()) {
                 ObjectNode device = ((ObjectNode) result).retain("driver", "pool", "device", "shareID");
-                conditions.forEach(type -> Conditions.set(device, type, true, now).put("reason", "Assumed").put("message", ""));
+                conditions.forEach(type -> Conditions.set(device, type, true, now)
+                        .put("reason", "Assumed")
+                        .put("message", ""));
                 devices.add(device);
             }
         }
         return new WriteRequest.Patch(
-                claim.key(), "status", WriteRequest.PatchType.MERGE, Json.write(patch), WriteOptions.internal("driver", now));
+                claim.key(),
+                "status",
+                WriteRequest.PatchType.MERGE,
+                Json.write(patch),
+                WriteOptions.internal("driver", now));
     }
 }

@@ -135,6 +135,7 @@ public final class ClusterCopy implements AutoCloseable {
         this.context = new Controller.Context(new SerialWrites(admitted, loop), feed, observations, time);
         this.agents = new AssumedAgents(entities, feed, time);
         AssumedProvisioners.start(entities, feed, time, observations);
+        AssumedDrivers.start(entities, feed, time, observations);
 
         system.tell(
                 new CopyControllers.Start(QuotaLedger.create(context, kinds, () -> Instant.EPOCH), quotas::connect));

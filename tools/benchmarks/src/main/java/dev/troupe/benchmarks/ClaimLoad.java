@@ -1,12 +1,11 @@
 package dev.troupe.benchmarks;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.client.ClusterAccess;
-import dev.troupe.benchmarks.client.Http2Client.Call;
 import dev.troupe.benchmarks.client.Http2Client;
+import dev.troupe.benchmarks.client.Http2Client.Call;
 import dev.troupe.benchmarks.client.Http2Watch;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -72,7 +71,8 @@ final class ClaimLoad implements AutoCloseable {
         this.count = count;
         this.callers = callers;
         this.setup = new ApiClient(access);
-        setup.create(NAMESPACES, "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"" + name + "\"}}");
+        setup.create(
+                NAMESPACES, "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"" + name + "\"}}");
         this.client = new Http2Client(access);
     }
 
@@ -103,22 +103,26 @@ final class ClaimLoad implements AutoCloseable {
             client.run(nodes, callers, i -> new Call(HttpMethod.POST, NODES, NODE.formatted(name, i)));
         }
         String driver = name + ++rounds + ".example.com";
-        String devices = IntStream.range(0, Math.ceilDiv(count, nodes)).mapToObj(DEVICE::formatted).collect(Collectors.joining(","));
+        String devices = IntStream.range(0, Math.ceilDiv(count, nodes))
+                .mapToObj(DEVICE::formatted)
+                .collect(Collectors.joining(","));
         setup.create(GROUP + "/deviceclasses", object("DeviceClass", driver, CLASS.formatted(driver)));
         setup.create(
                 GROUP + "/namespaces/" + name + "/resourceclaimtemplates",
                 object("ResourceClaimTemplate", driver, TEMPLATE.formatted(driver)));
-        client.run(nodes, callers, i -> new Call(
-                HttpMethod.POST,
-                GROUP + "/resourceslices",
-                object("ResourceSlice", driver + '-' + i, SLICE.formatted(driver, name + i, devices))));
+        client.run(
+                nodes,
+                callers,
+                i -> new Call(
+                        HttpMethod.POST,
+                        GROUP + "/resourceslices",
+                        object("ResourceSlice", driver + '-' + i, SLICE.formatted(driver, name + i, devices))));
         return driver;
     }
 
     private String object(String kind, String objectName, String spec) {
         return """
-                {"apiVersion":"resource.k8s.io/v1","kind":"%s","metadata":{"name":"%s","labels":{"bench":"%s"}},"spec":%s}"""
-                .formatted(kind, objectName, name, spec);
+                {"apiVersion":"resource.k8s.io/v1","kind":"%s","metadata":{"name":"%s","labels":{"bench":"%s"}},"spec":%s}""".formatted(kind, objectName, name, spec);
     }
 
     /**
@@ -131,7 +135,11 @@ final class ClaimLoad implements AutoCloseable {
         Map<String, String> poolOfPod = new HashMap<>();
         for (JsonNode claim : claims.path("items")) {
             for (JsonNode result : claim.at("/status/allocation/devices/results")) {
-                String device = Json.text(result, "driver") + '/' + Json.text(result, "pool") + '/' + Json.text(result, "device");
+                String device = Json.text(result, "driver")
+                        + '/'
+                        + Json.text(result, "pool")
+                        + '/'
+                        + Json.text(result, "device");
                 if (!devices.add(device)) {
                     throw new IOException("the device " + device + " is allocated twice");
                 }

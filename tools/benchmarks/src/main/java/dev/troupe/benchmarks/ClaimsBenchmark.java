@@ -1,6 +1,5 @@
 package dev.troupe.benchmarks;
 
-
 import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.measure.PairedMeasurement;
 import java.io.IOException;
@@ -22,8 +21,9 @@ final class ClaimsBenchmark implements Callable<Integer> {
     @Option(
             names = "--with",
             paramLabel = "KUBECONFIG",
-            description = "Another cluster to measure in turns; it needs its scheduler and controller manager. The load creates a"
-                    + " namespace, Nodes, ResourceSlices and DeviceClasses there, and removes them afterwards.")
+            description =
+                    "Another cluster to measure in turns; it needs its scheduler and controller manager. The load creates a"
+                            + " namespace, Nodes, ResourceSlices and DeviceClasses there, and removes them afterwards.")
     private @Nullable Path peer;
 
     @Option(names = "--simulated-nodes", defaultValue = "100", description = "The number of nodes with devices.")
@@ -37,8 +37,8 @@ final class ClaimsBenchmark implements Callable<Integer> {
         int count = target.count(1000);
         int callers = target.callers(32);
         if (nodes < 1 || rounds < 1 || Math.ceilDiv(count, nodes) > ClaimLoad.MOST_DEVICES) {
-            throw new IllegalArgumentException(
-                    "--rounds must be at least 1, and --simulated-nodes at least one for " + ClaimLoad.MOST_DEVICES + " pods");
+            throw new IllegalArgumentException("--rounds must be at least 1, and --simulated-nodes at least one for "
+                    + ClaimLoad.MOST_DEVICES + " pods");
         }
         String title = "claims pods=" + count + " nodes=" + nodes;
         try (BenchCluster cluster = target.open();
@@ -48,8 +48,12 @@ final class ClaimsBenchmark implements Callable<Integer> {
                 return 0;
             }
             try (ClaimLoad other = new ClaimLoad(peer, nodes, count, callers)) {
-                System.out.println(title + " first " + PairedMeasurement.inTurns(1, ours::run, other::run).line("seconds"));
-                System.out.println(title + ' ' + PairedMeasurement.inTurns(rounds, ours::run, other::run).line("seconds"));
+                System.out.println(title + " first "
+                        + PairedMeasurement.inTurns(1, ours::run, other::run).line("seconds"));
+                System.out.println(title
+                        + ' '
+                        + PairedMeasurement.inTurns(rounds, ours::run, other::run)
+                                .line("seconds"));
             }
         }
         return 0;
@@ -62,6 +66,7 @@ final class ClaimsBenchmark implements Callable<Integer> {
             seconds[i] = load.run();
         }
         Arrays.sort(seconds);
-        System.out.printf(Locale.ROOT, "%s seconds=%.2f%n", title, (seconds[(rounds - 1) / 2] + seconds[rounds / 2]) / 2);
+        System.out.printf(
+                Locale.ROOT, "%s seconds=%.2f%n", title, (seconds[(rounds - 1) / 2] + seconds[rounds / 2]) / 2);
     }
 }

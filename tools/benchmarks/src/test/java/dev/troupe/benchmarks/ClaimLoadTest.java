@@ -1,11 +1,11 @@
 package dev.troupe.benchmarks;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ClaimLoadTest {
     private static final JsonNode PODS = Json.read("""
@@ -15,13 +15,16 @@ class ClaimLoadTest {
     private static JsonNode claims(String poolOfQ, String deviceOfQ) {
         String claim = """
                 {"status":{"reservedFor":[{"name":"%s"}],"allocation":{"devices":{"results":[{"driver":"d","pool":"%s","device":"%s"}]}}}}""";
-        return Json.read("{\"items\":[" + claim.formatted("p", "n1", "a") + ',' + claim.formatted("q", poolOfQ, deviceOfQ) + "]}");
+        return Json.read("{\"items\":[" + claim.formatted("p", "n1", "a") + ','
+                + claim.formatted("q", poolOfQ, deviceOfQ) + "]}");
     }
 
     @Test
     void findsWrongAllocations() {
         assertThatCode(() -> ClaimLoad.check(PODS, claims("n1", "b"))).doesNotThrowAnyException();
-        assertThatThrownBy(() -> ClaimLoad.check(PODS, claims("n1", "a"))).hasMessage("the device d/n1/a is allocated twice");
-        assertThatThrownBy(() -> ClaimLoad.check(PODS, claims("n2", "a"))).hasMessage("the pod q has no device of its node");
+        assertThatThrownBy(() -> ClaimLoad.check(PODS, claims("n1", "a")))
+                .hasMessage("the device d/n1/a is allocated twice");
+        assertThatThrownBy(() -> ClaimLoad.check(PODS, claims("n2", "a")))
+                .hasMessage("the pod q has no device of its node");
     }
 }

@@ -71,7 +71,8 @@ record ExtendedClaim(DeviceClaim claim, ObjectNode status) {
         prefix = prefix.substring(0, Math.min(prefix.length(), LONGEST_PREFIX));
         for (int collisions = 0; ; collisions++) {
             int number = SUFFIXES + Math.floorMod(Objects.hash(pod.header().uid(), collisions), 35 * SUFFIXES);
-            ResourceKey key = new ResourceKey(Resources.RESOURCE_CLAIMS, pod.key().namespace(), prefix + Integer.toString(number, 36));
+            ResourceKey key = new ResourceKey(
+                    Resources.RESOURCE_CLAIMS, pod.key().namespace(), prefix + Integer.toString(number, 36));
             if (table.claim(key) == null && !table.isHeld(key)) {
                 return key;
             }
