@@ -8,7 +8,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.node.adapter.simulated.Behaviour;
 import dev.troupe.node.plan.config.Labels;
-import dev.troupe.node.plan.staticpod.Manifest;
+import dev.troupe.node.plan.staticpod.StaticPodManifest;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectHeader;
@@ -261,6 +261,6 @@ class StaticPodsTest {
             """)
     void refusesWhatAStaticPodCannotHave(String field, String why) {
         byte[] manifest = (MANIFEST + "  " + field).getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> Manifest.parse(manifest, "node-1")).hasMessageContaining(why);
+        assertThatThrownBy(() -> StaticPodManifest.parse(manifest, "node-1")).hasMessageContaining(why);
     }
 }

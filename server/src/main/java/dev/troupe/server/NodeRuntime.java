@@ -273,7 +273,15 @@ final class NodeRuntime {
             throws InterruptedException, TimeoutException {
         NodeUpgrades upgrades = new NodeUpgrades(node.data(), node.readyFile(), new SystemdInstaller());
         return StartStep.await(KubeletServer.start(
-                        node.address(), link, access(feed), images, Optional.of(damage), upgrades, reviews, statics.feed(feed), clock)
+                        node.address(),
+                        link,
+                        access(feed),
+                        images,
+                        Optional.of(damage),
+                        upgrades,
+                        reviews,
+                        statics.feed(feed),
+                        clock)
                 .toCompletableFuture());
     }
 

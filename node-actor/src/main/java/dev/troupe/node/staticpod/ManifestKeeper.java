@@ -36,7 +36,7 @@ final class ManifestKeeper extends AbstractBehavior<ManifestKeeper.Command> {
 
     private final TimerScheduler<Command> timers;
     private final Parts parts;
-    private final ManifestFolder folder;
+    private final StaticPodFolder folder;
 
     /** Messages of this actor. */
     sealed interface Command {}
@@ -57,7 +57,7 @@ final class ManifestKeeper extends AbstractBehavior<ManifestKeeper.Command> {
         super(context);
         this.timers = timers;
         this.parts = parts;
-        this.folder = new ManifestFolder(parts.folder(), parts.node());
+        this.folder = new StaticPodFolder(parts.folder(), parts.node());
         context.getSelf().tell(new Look());
     }
 
@@ -89,7 +89,7 @@ final class ManifestKeeper extends AbstractBehavior<ManifestKeeper.Command> {
     /** Runs outside the actor, one at a time. */
     private void look() {
         try {
-            ManifestFolder.Content content = folder.read();
+            StaticPodFolder.Content content = folder.read();
             Instant now = parts.clock().instant();
             for (ManifestPlan.Step step : ManifestPlan.steps(
                     content.valid(), content.unsure(), parts.store().all(), now)) {

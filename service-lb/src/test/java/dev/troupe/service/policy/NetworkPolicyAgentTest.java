@@ -98,11 +98,18 @@ class NetworkPolicyAgentTest {
     void aPodWithAnotherKeyIsFoundByItsUidAndDisplacesNoPod() {
         cluster.create(Sketch.policyObject("default", "deny", "{podSelector: {}}"));
         cluster.create(Builders.pod("default", "web").onNode("here"));
-        String uid = cluster.create(Builders.pod("default", "web-static").onNode("here")).header().uid();
+        String uid = cluster.create(Builders.pod("default", "web-static").onNode("here"))
+                .header()
+                .uid();
         begin();
         start("10.17.1.7").orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-        gate.admit(POD, uid, "10.17.1.8").toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-        assertThat(last()).contains("add element ip troupe_policies to_pod { 10.17.1.8 : ").doesNotContain("10.17.1.7");
+        gate.admit(POD, uid, "10.17.1.8")
+                .toCompletableFuture()
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        assertThat(last())
+                .contains("add element ip troupe_policies to_pod { 10.17.1.8 : ")
+                .doesNotContain("10.17.1.7");
     }
 
     @Test

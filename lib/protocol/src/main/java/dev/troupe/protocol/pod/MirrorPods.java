@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.validation.pod.MirrorPodRules;
 import dev.troupe.protocol.object.StoredObject;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,9 +56,11 @@ public final class MirrorPods {
 
     /** Whether a pod reads a Secret. */
     public static boolean readsSecrets(JsonNode pod) {
-        return refersTo(pod, Resources.SECRETS)
-                || pod.path("spec").path("volumes").findValue("secretRef") != null
-                || pod.path("spec").path("volumes").findValue("nodePublishSecretRef") != null;
+        Pod model = model(pod);
+        return refersTo(model, Resources.SECRETS)
+                || volumes(model)
+                        .anyMatch(volume -> volume.findValue("secretRef") != null
+                                || volume.findValue("nodePublishSecretRef") != null);
     }
 
     /**
@@ -65,24 +68,22 @@ public final class MirrorPods {
      * what its pods refer to, so a pod that it creates itself must refer to nothing.
      */
     public static Optional<String> firstReference(JsonNode pod) {
-        JsonNode spec = pod.path("spec");
-        if (!Json.text(spec, "serviceAccountName").isEmpty()
-                || !Json.text(spec, "serviceAccount").isEmpty()) {
+        Pod model = model(pod);
+        PodSpec spec = model.getSpec();
+        if (Stream.of(spec.getServiceAccountName(), spec.getServiceAccount())
+                .anyMatch(name -> name != null && !name.isEmpty())) {
             return Optional.of("serviceaccounts");
         }
         if (readsSecrets(pod)) {
             return Optional.of(SECRETS);
         }
-        if (refersTo(pod, Resources.CONFIG_MAPS)) {
+        if (refersTo(model, Resources.CONFIG_MAPS)) {
             return Optional.of("configmaps");
         }
-        if (!spec.path("resourceClaims").isEmpty()) {
+        if (!spec.getResourceClaims().isEmpty()) {
             return Optional.of("resourceclaims");
         }
-        return spec.path("volumes")
-                .valueStream()
-                .flatMap(MirrorPods::referencesOfVolume)
-                .findFirst();
+        return volumes(model).flatMap(MirrorPods::referencesOfVolume).findFirst();
     }
 
     private static Stream<String> referencesOfVolume(JsonNode volume) {
@@ -102,12 +103,20 @@ public final class MirrorPods {
         return object.properties().stream().map(Map.Entry::getKey);
     }
 
-    private static boolean refersTo(JsonNode pod, String resource) {
-        // The pod may be invalid still, and lack any part.
+    private static Stream<JsonNode> volumes(Pod pod) {
+        return pod.getSpec().getVolumes().stream().map(Json::toTree);
+    }
+
+    private static boolean refersTo(Pod pod, String resource) {
+        return PodObjectReferences.of(pod).stream()
+                .anyMatch(key -> key.resource().equals(resource));
+    }
+
+    /** The pod may be invalid still, and lack any part. */
+    private static Pod model(JsonNode pod) {
         ObjectNode complete = Json.object();
         complete.putObject("metadata").put("name", "pod").put("namespace", "default");
         complete.set("spec", pod.path("spec").isObject() ? pod.path("spec") : Json.object());
-        return PodObjectReferences.of(Json.as(complete, Pod.class)).stream()
-                .anyMatch(key -> key.resource().equals(resource));
+        return Json.as(complete, Pod.class);
     }
 }

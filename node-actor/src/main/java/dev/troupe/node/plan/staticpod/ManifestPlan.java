@@ -23,7 +23,7 @@ public final class ManifestPlan {
 
     /** A change of the static pods. */
     public sealed interface Step {
-        record Start(String file, Manifest manifest) implements Step {}
+        record Start(String file, StaticPodManifest manifest) implements Step {}
 
         record End(StaticPod pod) implements Step {}
 
@@ -39,12 +39,12 @@ public final class ManifestPlan {
      * @param unsure the files that are broken or being written; their pods stay as they are
      */
     public static List<Step> steps(
-            Map<String, Manifest> valid, Set<String> unsure, Collection<StaticPod> pods, Instant now) {
+            Map<String, StaticPodManifest> valid, Set<String> unsure, Collection<StaticPod> pods, Instant now) {
         List<Step> steps = new ArrayList<>();
         Map<ResourceKey, String> files = new HashMap<>();
         // The file of a present pod comes first, so that a copy cannot replace it.
         for (StaticPod pod : pods) {
-            Manifest own = valid.get(pod.file());
+            StaticPodManifest own = valid.get(pod.file());
             if (unsure.contains(pod.file()) || (own != null && own.key().equals(pod.key()))) {
                 files.put(pod.key(), pod.file());
             }
@@ -62,7 +62,7 @@ public final class ManifestPlan {
                 continue;
             }
             String file = files.getOrDefault(pod.key(), "");
-            Manifest wanted = valid.get(file);
+            StaticPodManifest wanted = valid.get(file);
             if (wanted == null || !wanted.hash().equals(pod.hash()) || isDueAgain(pod, now)) {
                 steps.add(new Step.End(pod));
             } else if (!file.equals(pod.file())) {

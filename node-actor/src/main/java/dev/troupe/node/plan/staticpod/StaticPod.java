@@ -7,7 +7,7 @@ import dev.troupe.protocol.object.StoredObject;
  * A static pod as its node keeps it.
  *
  * @param file the name of its manifest
- * @param hash {@link Manifest#hash}
+ * @param hash {@link StaticPodManifest#hash}
  * @param object with its status; its uid and revision are the node's own, and unknown to the API
  */
 public record StaticPod(String file, String hash, StoredObject object) {

@@ -1,6 +1,6 @@
 package dev.troupe.node.staticpod;
 
-import dev.troupe.node.plan.staticpod.Manifest;
+import dev.troupe.node.plan.staticpod.StaticPodManifest;
 import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Reads the manifests of static pods. A file, or its absence, counts only when two readings in a row agree: the first
  * half of a YAML file is often valid too, and editors remove a file before they write it. Blocks; for one thread at a time.
  */
-final class ManifestFolder {
+final class StaticPodFolder {
     private static final FailureLog FAILURES =
-            new FailureLog(LoggerFactory.getLogger(ManifestFolder.class), "node-agent");
+            new FailureLog(LoggerFactory.getLogger(StaticPodFolder.class), "node-agent");
     private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
     private static final int LARGEST_BYTES = 1 << 20;
 
@@ -32,21 +32,21 @@ final class ManifestFolder {
     private Map<String, Reading> before = Map.of();
 
     /** @param folder empty for one without files */
-    ManifestFolder(Optional<Path> folder, String node) {
+    StaticPodFolder(Optional<Path> folder, String node) {
         this.folder = folder;
         this.node = node;
     }
 
     /** @param manifest null if the file is broken */
-    private record Reading(String content, @Nullable Manifest manifest) {}
+    private record Reading(String content, @Nullable StaticPodManifest manifest) {}
 
     /** See {@link ManifestPlan#steps}. */
-    record Content(Map<String, Manifest> valid, Set<String> unsure) {}
+    record Content(Map<String, StaticPodManifest> valid, Set<String> unsure) {}
 
     /** @throws IOException if the folder exists, but cannot be listed */
     Content read() throws IOException {
         Map<String, Reading> readings = new HashMap<>();
-        Map<String, Manifest> valid = new HashMap<>();
+        Map<String, StaticPodManifest> valid = new HashMap<>();
         Set<String> unsure = new HashSet<>(before.keySet());
         for (Path file : files()) {
             String name = file.getFileName().toString();
@@ -69,7 +69,7 @@ final class ManifestFolder {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder.get())) {
-            return files.filter(ManifestFolder::isManifest).toList();
+            return files.filter(StaticPodFolder::isManifest).toList();
         }
     }
 
@@ -84,7 +84,7 @@ final class ManifestFolder {
             byte[] bytes = bytes(file);
             content = new String(bytes, StandardCharsets.ISO_8859_1);
             boolean known = last != null && !content.isEmpty() && last.content().equals(content);
-            return last != null && known ? last : new Reading(content, Manifest.parse(bytes, node));
+            return last != null && known ? last : new Reading(content, StaticPodManifest.parse(bytes, node));
         } catch (IOException | RuntimeException e) {
             FAILURES.warn("use the static pod in", file, e);
             return new Reading(content, null);

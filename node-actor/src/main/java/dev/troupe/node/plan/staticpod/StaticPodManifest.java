@@ -37,12 +37,12 @@ import java.util.Optional;
  * @param hash of what the file says, without defaults: comments and new releases of Troupe do not change it
  * @param pod with defaults, and bound to the node; nobody changes it
  */
-public record Manifest(ResourceKey key, String hash, ObjectNode pod) {
+public record StaticPodManifest(ResourceKey key, String hash, ObjectNode pod) {
     /** As in the pods of a kubelet, it is the pod's uid. */
     public static final String HASH_ANNOTATION = "kubernetes.io/config.hash";
 
     /** @throws IllegalArgumentException or an ApiException, which says why the file is no static pod */
-    public static Manifest parse(byte[] content, String node) {
+    public static StaticPodManifest parse(byte[] content, String node) {
         List<JsonNode> documents =
                 YamlDocuments.read(content).stream().filter(JsonNode::isObject).toList();
         if (documents.size() != 1
@@ -74,7 +74,7 @@ public record Manifest(ResourceKey key, String hash, ObjectNode pod) {
         if (ExclusivePods.is(pod)) {
             throw new IllegalArgumentException("static pods cannot be exclusive: no other node replaces them");
         }
-        return new Manifest(key, hash(documents.getFirst()), pod);
+        return new StaticPodManifest(key, hash(documents.getFirst()), pod);
     }
 
     /** Keeps only what a user declares, so that a pod that was saved with kubectl has no uid, owners or status. */
