@@ -17,13 +17,18 @@ final class Allocator {
     /** The API's limit for the results of one claim. */
     static final int MOST_DEVICES = 32;
 
+    /** Each device makes the recursion deeper, and an overflow of the stack would end the JVM. */
+    private static final int MOST_DEVICES_OF_A_POD = 256;
+
     private final DeviceTable table;
+    private final String node;
     private final DeviceUsage usage;
     private final List<Demand> demands;
     private final SearchBudget budget;
     private final List<Pool> pools;
     private final List<List<Device>> offered = new ArrayList<>();
     private final List<List<Choice>> chosen = new ArrayList<>();
+    private int taken;
 
     /** Where the search is: at an alternative of a request of a claim. */
     private record Position(int claim, int request, DeviceRequest wanted) {}
@@ -31,6 +36,7 @@ final class Allocator {
     /** @param demands their classes must exist */
     Allocator(DeviceTable table, List<Demand> demands, String node, Map<String, String> labels, SearchBudget budget) {
         this.table = table;
+        this.node = node;
         this.usage = table.usage();
         this.demands = demands;
         this.budget = budget;
@@ -96,15 +102,18 @@ final class Allocator {
     }
 
     /** Serves this request and all later ones. */
-    private boolean request(int claim, int request) {
+    private boolean request(int firstClaim, int firstRequest) {
+        int claim = firstClaim;
+        int request = firstRequest;
+        while (claim < demands.size()
+                && request == demands.get(claim).requests().size()) {
+            claim++;
+            request = 0;
+        }
         if (claim == demands.size()) {
             return true;
         }
-        List<List<DeviceRequest>> requests = demands.get(claim).requests();
-        if (request == requests.size()) {
-            return request(claim + 1, 0);
-        }
-        for (DeviceRequest wanted : requests.get(request)) {
+        for (DeviceRequest wanted : demands.get(claim).requests().get(request)) {
             if (alternative(new Position(claim, request, wanted))) {
                 return true;
             }
@@ -226,12 +235,17 @@ final class Allocator {
                 || !constraints.stream().allMatch(constraint -> constraint.allows(at.wanted(), device, earlier))) {
             return false;
         }
+        if (taken == MOST_DEVICES_OF_A_POD) {
+            throw AllocationException.onThisNode(
+                    "cannot allocate more than " + MOST_DEVICES_OF_A_POD + " devices for one pod");
+        }
+        taken++;
         earlier.add(choice);
         if (at.wanted().admin()) {
             return true;
         }
         usage.add(choice.grant());
-        Pool pool = Objects.requireNonNull(table.pools().find(device.id().pool()));
+        Pool pool = Objects.requireNonNull(table.pools().find(device.id().pool(), node));
         budget.spend(
                 device.counters().isEmpty()
                         ? 0
@@ -245,6 +259,7 @@ final class Allocator {
 
     private void takeBack(List<Choice> choices) {
         Choice last = choices.removeLast();
+        taken--;
         if (!last.request().admin()) {
             usage.remove(last.grant());
         }

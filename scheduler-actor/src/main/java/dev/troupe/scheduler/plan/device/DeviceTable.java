@@ -182,7 +182,7 @@ public final class DeviceTable {
         }
         for (Grant grant : claim.grants()) {
             DeviceId id = grant.device();
-            if (usage.isOvercommitted(id, pools.find(id.pool()))) {
+            if (usage.isOvercommitted(id, pools.find(id.pool(), node))) {
                 return new Readiness.Unusable(
                         name + ": device " + id.pool() + '/' + id.name() + " is allocated to other claims");
             }

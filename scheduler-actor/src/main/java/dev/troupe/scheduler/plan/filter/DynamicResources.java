@@ -55,6 +55,10 @@ public final class DynamicResources implements Filter {
     @Override
     public Set<ClusterEvent> helpedBy() {
         return EnumSet.of(
-                ClusterEvent.NODE_ADDED, ClusterEvent.NODE_LABELS, ClusterEvent.NODE_ALLOCATABLE, ClusterEvent.DEVICES);
+                ClusterEvent.NODE_ADDED,
+                ClusterEvent.NODE_LABELS,
+                ClusterEvent.NODE_FEATURES,
+                ClusterEvent.NODE_ALLOCATABLE,
+                ClusterEvent.DEVICES);
     }
 }

@@ -104,6 +104,43 @@ class AllocatorTest {
     }
 
     @Test
+    void aNodeCannotOutdateOrSpoilThePoolOfAnother() {
+        add(slice("n1", numbered(3, "{'name':'d%d'}")));
+        add(slice("same", "n1", 1, 1, "'nodeName':'n2','devices':[{'name':'x'}]"));
+        assertThat(devices(request(""))).containsExactly("d0");
+        add(slice("newer", "n1", 2, 1, "'nodeName':'n2','devices':[{'name':'x'}]"));
+        assertThat(devices(request(""))).containsExactly("d1");
+        add(slice("partial", "n1", 3, 2, "'nodeName':'n2','devices':[{'name':'x'}]"));
+        assertThat(devices(request(""))).containsExactly("d2");
+    }
+
+    @Test
+    void aPoolCanHaveSlicesOnSeveralNodes() {
+        add(slice("a", "p", 1, 2, "'nodeName':'n1','devices':[{'name':'a'}]"));
+        assertThat(refusal(request(""))).isEqualTo(NONE);
+        add(slice("b", "p", 1, 2, "'nodeName':'n2','devices':[{'name':'b'}]"));
+        assertThat(devices(request(""))).containsExactly("a");
+    }
+
+    private String refusalOfMany(int count, String devices) {
+        String[] many = IntStream.range(0, count).mapToObj(i -> "c" + claims++).toArray(String[]::new);
+        for (String name : many) {
+            add(DeviceObjects.claim(name, devices));
+        }
+        return nodes.devices()
+                .begin(PodInfo.of(cluster.create(DeviceObjects.pod(many[0], many)), names))
+                .reason(nodes, 0);
+    }
+
+    @Test
+    void manyClaimsOfOnePodDoNotOverflowTheStack() {
+        add(slice("n1", "{'name':'shared','allowMultipleAllocations':true}"));
+        String full = "'requests':[" + numbered(32, "{'name':'r%d','exactly':{'deviceClassName':'gpu'}}") + ']';
+        assertThat(refusalOfMany(200, full)).isEqualTo("cannot allocate more than 256 devices for one pod");
+        assertThat(refusalOfMany(8, full)).isEmpty();
+    }
+
+    @Test
     void followsTheNodeSelectionOfEachDevice() {
         String rack = "{'nodeSelectorTerms':[{'matchExpressions':[{'key':'rack','operator':'In','values':['a']}]}]}";
         add(slice(
