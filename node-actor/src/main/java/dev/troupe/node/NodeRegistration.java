@@ -56,6 +56,9 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     /** As a kubelet: the node must return soon after an outage of the API. */
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(7));
 
+    /** However often a plugin changes its devices, the node looks at them once in this time. */
+    private static final Duration RESOURCES_PAUSE = Duration.ofSeconds(1);
+
     private final ContainerRuntime runtime;
     private final PodAssignments assignments;
     private final ObjectClient objects;
@@ -73,6 +76,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     private final CompletableFuture<Long> ready;
     private boolean registered;
     private boolean subnetOffered;
+    private boolean changedInPause;
     private int failures;
 
     /** Messages of this actor. */
@@ -83,6 +87,10 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
 
     /** The control plane has set the node's Ready condition to Unknown. */
     private record Doubted() implements Command {}
+
+    private record ResourcesChanged() implements Command {}
+
+    private record PauseOver() implements Command {}
 
     private record RuntimeSeen(RuntimeStatus status) implements Command {}
 
@@ -158,7 +166,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
                 self.tell(new Doubted());
             }
         });
-        assignments.whenNodeChanges(() -> self.tell(new Look()));
+        assignments.whenNodeChanges(() -> self.tell(new ResourcesChanged()));
         machine.whenVolumesChange(() -> self.tell(new Look()));
         look();
     }
@@ -186,6 +194,12 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         switch (command) {
             case Look look -> look();
             case Doubted doubted -> contradict();
+            case ResourcesChanged changed -> resourcesChanged();
+            case PauseOver over -> {
+                if (changedInPause) {
+                    resourcesChanged();
+                }
+            }
             case RuntimeSeen seen -> seen(machine.facts(runtimeVersion, seen.status()));
             case NodeSeen seen -> compare(seen);
             case Wrote wrote -> {
@@ -207,6 +221,14 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
             look();
         } else {
             timers.startSingleTimer("doubted", new Doubted(), RETRIES.first());
+        }
+    }
+
+    private void resourcesChanged() {
+        changedInPause = timers.isTimerActive(new PauseOver());
+        if (!changedInPause) {
+            timers.startSingleTimer(new PauseOver(), RESOURCES_PAUSE);
+            look();
         }
     }
 

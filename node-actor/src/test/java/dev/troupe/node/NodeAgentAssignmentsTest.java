@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +106,31 @@ class NodeAgentAssignmentsTest {
     }
 
     @Test
+    void aFloodOfChangesCausesFewLooksAndTheLastOneCounts() throws Exception {
+        await().until(node.ready::isDone);
+        AtomicInteger looks = new AtomicInteger();
+        node.runtimeFaults.replace("status", _ -> {
+            looks.incrementAndGet();
+            return node.runtime.status();
+        });
+        for (int i = 0; i < 1000; i++) {
+            feature.nodeListener.run();
+        }
+        node.settle();
+        feature.healthy = 2;
+        feature.nodeListener.run();
+
+        node.passTimeUntil(Duration.ofSeconds(2), () -> node.cluster
+                .existing(ResourceKey.clusterScoped("nodes", AgentHarness.NODE))
+                .tree()
+                .at("/status/allocatable/example.com~1gpu")
+                .asText()
+                .equals("2"));
+
+        assertThat(looks.get()).isLessThan(20);
+    }
+
+    @Test
     void zeroesTheResourcesOfPluginsThatItHasForgottenAndKeepsThoseOfUsers() {
         ResourceKey key = ResourceKey.clusterScoped("nodes", AgentHarness.NODE);
         await().until(node.ready::isDone);
@@ -125,6 +151,8 @@ class NodeAgentAssignmentsTest {
     private static final class Feature implements PodAssignments {
         final Set<String> held = ConcurrentHashMap.newKeySet();
         volatile boolean broken;
+        volatile int healthy = 1;
+        volatile Runnable nodeListener = () -> {};
         volatile Assignment.Health health = Assignment.Health.HEALTHY;
         volatile Consumer<String> listener = _ -> {};
 
@@ -162,7 +190,12 @@ class NodeAgentAssignmentsTest {
 
         @Override
         public Map<String, Amount> nodeResources() {
-            return Map.of("example.com/gpu", new Amount(2, 1));
+            return Map.of("example.com/gpu", new Amount(2, healthy));
+        }
+
+        @Override
+        public void whenNodeChanges(Runnable node) {
+            nodeListener = node;
         }
 
         @Override

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.node.plan.Scene;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.RuntimeStatus;
@@ -129,6 +131,23 @@ class NodeStatusPlanTest {
         assertThat(NodeStatusPlan.status(facts(new RuntimeStatus(down, down)), status, Scene.NOW)
                         .get("runtimeHandlers"))
                 .isEqualTo(status.get("runtimeHandlers"));
+    }
+
+    /** Otherwise the node would write without end, and never count as started. */
+    @Test
+    void findsItsStatusUnchangedInWhatTheApiStores() {
+        var features = new RuntimeStatus.Features(false, false, List.of(new RuntimeStatus.Handler("", false, false)));
+        NodeFacts facts = facts(new RuntimeStatus(READY, READY, features));
+        ObjectNode node = Json.object().put("apiVersion", "v1").put("kind", "Node");
+        node.set("status", NodeStatusPlan.status(facts, Json.object(), Scene.NOW));
+
+        JsonNode stored = new ObjectDecoder()
+                .decode(Json.write(node), null, "io.k8s.api.core.v1.Node", FieldValidation.STRICT)
+                .object()
+                .path("status");
+
+        assertThat(NodeStatusPlan.patch(stored, NodeStatusPlan.status(facts, stored, Scene.NOW)))
+                .isEqualTo(Json.object());
     }
 
     @Test
