@@ -120,12 +120,14 @@ class NodeAgentAssignmentsTest {
         feature.healthy = 2;
         feature.nodeListener.run();
 
-        node.passTimeUntil(Duration.ofSeconds(2), () -> node.cluster
-                .existing(ResourceKey.clusterScoped("nodes", AgentHarness.NODE))
-                .tree()
-                .at("/status/allocatable/example.com~1gpu")
-                .asText()
-                .equals("2"));
+        node.passTimeUntil(
+                Duration.ofSeconds(2),
+                () -> node.cluster
+                        .existing(ResourceKey.clusterScoped("nodes", AgentHarness.NODE))
+                        .tree()
+                        .at("/status/allocatable/example.com~1gpu")
+                        .asText()
+                        .equals("2"));
 
         assertThat(looks.get()).isLessThan(20);
     }

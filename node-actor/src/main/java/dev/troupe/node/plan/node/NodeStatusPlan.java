@@ -150,9 +150,11 @@ public final class NodeStatusPlan {
         }
         ArrayNode handlers = Json.array();
         for (RuntimeStatus.Handler handler : runtime.features().handlers()) {
-            handlers.addObject()
-                    .put("name", handler.name())
-                    .putObject("features")
+            ObjectNode entry = handlers.addObject();
+            if (!handler.name().isEmpty()) {
+                entry.put("name", handler.name()); // the API stores no empty name
+            }
+            entry.putObject("features")
                     .put("recursiveReadOnlyMounts", handler.recursiveReadOnly())
                     .put("userNamespaces", handler.userNamespaces());
         }
