@@ -1,5 +1,7 @@
 package dev.troupe.scheduler;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import static dev.troupe.scheduler.plan.device.DeviceObjects.pod;
 import static dev.troupe.scheduler.plan.device.DeviceObjects.request;
 import static dev.troupe.scheduler.plan.device.DeviceObjects.slice;
@@ -119,6 +121,29 @@ class DeviceSchedulingTest {
         cluster.edit(shared, tree -> tree.remove("status"));
         passTimeUntil(() -> node(next).equals("n2"));
         assertThat(devices(own)).containsExactly("a");
+    }
+
+    @Test
+    void givesEachOfAThousandDevicesOnceWhileTheFeedLags() {
+        String ten = IntStream.range(0, 10).mapToObj("{'name':'d%d'}"::formatted).collect(Collectors.joining(","));
+        for (int i = 0; i < 100; i++) {
+            cluster.create(Builders.node("m" + i));
+            cluster.create(slice("m" + i, ten));
+        }
+        List<ResourceKey> claims = IntStream.range(0, 1000).mapToObj(i -> claim("c" + i)).toList();
+        claims.forEach(claim -> cluster.create(pod(claim.name(), claim.name())));
+        cluster.refuse(write -> {
+            cluster.holdFeed();
+            return null;
+        });
+        start();
+        await().until(() -> claims.stream().noneMatch(claim -> devices(claim).isEmpty()));
+        assertThat(events.messages("Scheduled")).as("no pod is bound before the feed shows its claim").isEmpty();
+        cluster.refuse(write -> null);
+        cluster.releaseFeed();
+        await().until(() -> events.messages("Scheduled").size() == 1000);
+        assertThat(claims.stream().map(claim -> at(claim, "/status/allocation/devices/results/0"))).doesNotHaveDuplicates();
+        assertThat(events.messages("FailedScheduling")).isEmpty();
     }
 
     @Test
