@@ -13,8 +13,8 @@ import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.pod.PodResourceClaims;
 import dev.troupe.scheduler.plan.PodInfo;
+import dev.troupe.scheduler.plan.device.ClaimPlacement;
 import dev.troupe.scheduler.plan.device.DeviceClaim;
-import dev.troupe.scheduler.plan.device.Placement;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class ClaimWriter {
     }
 
     /** Creates the claim if it is new, and gives it the finalizer that an allocation needs. */
-    CompletionStage<StoredObject> protect(Placement.Entry entry) {
+    CompletionStage<StoredObject> protect(ClaimPlacement.Entry entry) {
         StoredObject claim = entry.claim().object();
         if (entry.isNew()) {
             return objects.write(new WriteRequest.Create(claim.key(), claim.tree(), options()))

@@ -9,11 +9,11 @@ import dev.troupe.scheduler.plan.ClusterEvent;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
 import dev.troupe.scheduler.plan.SchedulingQueue;
+import dev.troupe.scheduler.plan.device.ClaimPlacement;
+import dev.troupe.scheduler.plan.device.ClaimReadiness;
 import dev.troupe.scheduler.plan.device.DeviceAttempt;
 import dev.troupe.scheduler.plan.device.DeviceClaim;
 import dev.troupe.scheduler.plan.device.DeviceTable;
-import dev.troupe.scheduler.plan.device.Placement;
-import dev.troupe.scheduler.plan.device.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,7 +64,7 @@ final class DeviceBinder {
     private final InstantSource clock;
     private final Owner owner;
     private final Map<String, Reservation> reservations = new LinkedHashMap<>();
-    private final Map<Placement.Entry, Instant> doubtful = new HashMap<>();
+    private final Map<ClaimPlacement.Entry, Instant> doubtful = new HashMap<>();
 
     /** The pods to look at after the next change of a claim. */
     private final Map<ResourceKey, Set<String>> watchers = new HashMap<>();
@@ -84,7 +84,7 @@ final class DeviceBinder {
     /** The end of some writes. */
     sealed interface Result {
         /** An allocation may not have been written; {@code certain} if it was not, and never will be. */
-        record NotAllocated(Placement.Entry entry, boolean certain) implements Result {}
+        record NotAllocated(ClaimPlacement.Entry entry, boolean certain) implements Result {}
 
         /** All claims are reserved, the last at {@code claimsRevision}. */
         record Reserved(Reservation reservation, long claimsRevision, long podRevision) implements Result {}
@@ -147,14 +147,14 @@ final class DeviceBinder {
     }
 
     /** Writes the claims of a pod that counts on its node already. */
-    void reserve(PodInfo pod, String node, Placement placement, SchedulerMetrics.Attempt attempt) {
+    void reserve(PodInfo pod, String node, ClaimPlacement placement, SchedulerMetrics.Attempt attempt) {
         Reservation reservation = new Reservation(
                 pod,
                 node,
                 attempt,
                 placement.claims().stream().map(entry -> entry.claim().key()).toList());
         CompletionStage<Long> written = CompletableFuture.completedFuture(0L);
-        for (Placement.Entry entry : placement.claims()) {
+        for (ClaimPlacement.Entry entry : placement.claims()) {
             devices.hold(entry);
             written = written.thenCombine(write(entry, pod), Math::max);
         }
@@ -167,7 +167,7 @@ final class DeviceBinder {
     }
 
     /** Completes with the revision at which the claim is reserved. */
-    private CompletionStage<Long> write(Placement.Entry entry, PodInfo pod) {
+    private CompletionStage<Long> write(ClaimPlacement.Entry entry, PodInfo pod) {
         if (entry.claim().isReservedFor(pod.uid())) {
             return CompletableFuture.completedFuture(entry.claim().object().revision());
         }
@@ -207,7 +207,7 @@ final class DeviceBinder {
 
     void on(Result result) {
         switch (result) {
-            case Result.NotAllocated(Placement.Entry entry, boolean certain) -> {
+            case Result.NotAllocated(ClaimPlacement.Entry entry, boolean certain) -> {
                 if (certain) {
                     drop(entry);
                 } else {
@@ -228,7 +228,7 @@ final class DeviceBinder {
         }
     }
 
-    private void drop(Placement.Entry entry) {
+    private void drop(ClaimPlacement.Entry entry) {
         if (devices.drop(entry)) {
             queue.happened(EnumSet.of(ClusterEvent.DEVICES), clock.instant());
         }
@@ -259,13 +259,13 @@ final class DeviceBinder {
         boolean waiting = !shown;
         for (ResourceKey key : shown ? reservation.claims : List.<ResourceKey>of()) {
             switch (devices.readiness(key, uid, reservation.node, nodes.labels(place), clock.instant())) {
-                case Readiness.Ready() -> {}
-                case Readiness.Waiting() -> waiting = true;
-                case Readiness.Lost(String why) -> {
+                case ClaimReadiness.Ready() -> {}
+                case ClaimReadiness.Waiting() -> waiting = true;
+                case ClaimReadiness.Lost(String why) -> {
                     retry(reservation, why);
                     return;
                 }
-                case Readiness.Unusable(String why) -> {
+                case ClaimReadiness.Unusable(String why) -> {
                     abandon(reservation);
                     release(pod, List.of(Objects.requireNonNull(devices.claim(key))), PodWriter.ERROR, PRE_BIND + why);
                     return;

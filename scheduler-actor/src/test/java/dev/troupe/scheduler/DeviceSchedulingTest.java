@@ -1,7 +1,5 @@
 package dev.troupe.scheduler;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 import static dev.troupe.scheduler.plan.device.DeviceObjects.pod;
 import static dev.troupe.scheduler.plan.device.DeviceObjects.request;
 import static dev.troupe.scheduler.plan.device.DeviceObjects.slice;
@@ -29,6 +27,8 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -125,12 +125,14 @@ class DeviceSchedulingTest {
 
     @Test
     void givesEachOfAThousandDevicesOnceWhileTheFeedLags() {
-        String ten = IntStream.range(0, 10).mapToObj("{'name':'d%d'}"::formatted).collect(Collectors.joining(","));
+        String ten =
+                IntStream.range(0, 10).mapToObj("{'name':'d%d'}"::formatted).collect(Collectors.joining(","));
         for (int i = 0; i < 100; i++) {
             cluster.create(Builders.node("m" + i));
             cluster.create(slice("m" + i, ten));
         }
-        List<ResourceKey> claims = IntStream.range(0, 1000).mapToObj(i -> claim("c" + i)).toList();
+        List<ResourceKey> claims =
+                IntStream.range(0, 1000).mapToObj(i -> claim("c" + i)).toList();
         claims.forEach(claim -> cluster.create(pod(claim.name(), claim.name())));
         cluster.refuse(write -> {
             cluster.holdFeed();
@@ -138,11 +140,14 @@ class DeviceSchedulingTest {
         });
         start();
         await().until(() -> claims.stream().noneMatch(claim -> devices(claim).isEmpty()));
-        assertThat(events.messages("Scheduled")).as("no pod is bound before the feed shows its claim").isEmpty();
+        assertThat(events.messages("Scheduled"))
+                .as("no pod is bound before the feed shows its claim")
+                .isEmpty();
         cluster.refuse(write -> null);
         cluster.releaseFeed();
         await().until(() -> events.messages("Scheduled").size() == 1000);
-        assertThat(claims.stream().map(claim -> at(claim, "/status/allocation/devices/results/0"))).doesNotHaveDuplicates();
+        assertThat(claims.stream().map(claim -> at(claim, "/status/allocation/devices/results/0")))
+                .doesNotHaveDuplicates();
         assertThat(events.messages("FailedScheduling")).isEmpty();
     }
 

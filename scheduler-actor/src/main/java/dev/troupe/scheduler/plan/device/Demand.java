@@ -13,7 +13,7 @@ import java.util.List;
 record Demand(DeviceClaim claim, List<List<DeviceRequest>> requests, List<Constraint> constraints) {
     /** @param distinct whether the devices must differ in the attribute, and not agree */
     record Constraint(List<String> requests, String attribute, boolean distinct) {
-        boolean allows(DeviceRequest request, Device device, List<Choice> earlier) {
+        boolean allows(DeviceRequest request, OfferedDevice device, List<Choice> earlier) {
             if (!request.isAmong(requests)) {
                 return true;
             }

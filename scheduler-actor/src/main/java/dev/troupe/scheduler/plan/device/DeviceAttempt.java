@@ -147,17 +147,18 @@ public final class DeviceAttempt {
     }
 
     /** @param place of a node for which there is no {@link #reason} */
-    public Placement placement(NodeTable nodes, int place, Instant now) {
+    public ClaimPlacement placement(NodeTable nodes, int place, Instant now) {
         Outcome outcome = outcome(nodes, place);
-        List<Placement.Entry> entries = new ArrayList<>();
-        allocated.keySet().forEach(claim -> entries.add(new Placement.Entry(claim, null)));
+        List<ClaimPlacement.Entry> entries = new ArrayList<>();
+        allocated.keySet().forEach(claim -> entries.add(new ClaimPlacement.Entry(claim, null)));
         for (int i = 0; i < outcome.demands().size(); i++) {
             DeviceClaim claim = outcome.demands().get(i).claim();
-            entries.add(new Placement.Entry(
+            entries.add(new ClaimPlacement.Entry(
                     claim,
-                    Allocations.of(claim, outcome.choices().get(i), nodes.name(place), table, now, UUID::randomUUID)));
+                    AllocationResults.of(
+                            claim, outcome.choices().get(i), nodes.name(place), table, now, UUID::randomUUID)));
         }
-        return new Placement(
+        return new ClaimPlacement(
                 entries, outcome.extended() == null ? null : outcome.extended().status());
     }
 
@@ -204,7 +205,7 @@ public final class DeviceAttempt {
                         .toList();
         try {
             List<List<Choice>> choices =
-                    new Allocator(table, all, nodes.name(place), nodes.labels(place), budget).allocate();
+                    new DeviceSearch(table, all, nodes.name(place), nodes.labels(place), budget).allocate();
             return choices == null
                     ? Outcome.refused("cannot allocate all claims")
                     : new Outcome("", all, choices, extended);

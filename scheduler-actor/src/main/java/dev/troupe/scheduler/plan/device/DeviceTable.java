@@ -24,7 +24,7 @@ public final class DeviceTable {
             List.of(Resources.DEVICE_CLASSES, Resources.RESOURCE_SLICES, Resources.RESOURCE_CLAIMS);
 
     private final Pools pools = new Pools();
-    private final DeviceUsage usage = new DeviceUsage();
+    private final GrantTotals usage = new GrantTotals();
     private final Map<String, DeviceClass> classes = new HashMap<>();
     private final Map<String, String> classOfResource = new HashMap<>();
     private final Map<ResourceKey, DeviceClaim> claims = new HashMap<>();
@@ -33,7 +33,7 @@ public final class DeviceTable {
     private @Nullable DeviceAttempt attempt;
     private long claimsRevision;
 
-    private record Hold(Placement.Entry entry, List<Grant> grants) {}
+    private record Hold(ClaimPlacement.Entry entry, List<Grant> grants) {}
 
     /** Adds or changes an object; returns whether other pods' claims may now get devices. */
     public boolean put(StoredObject object) {
@@ -106,7 +106,7 @@ public final class DeviceTable {
     }
 
     /** Counts a new allocation until the feed shows the claim allocated or deleted, or until {@link #drop}. */
-    public void hold(Placement.Entry entry) {
+    public void hold(ClaimPlacement.Entry entry) {
         JsonNode allocation = entry.allocation();
         if (allocation != null) {
             attempt = null;
@@ -120,7 +120,7 @@ public final class DeviceTable {
     }
 
     /** Ends the hold of this entry, and no later one of the same claim. Returns whether it still existed. */
-    public boolean drop(Placement.Entry entry) {
+    public boolean drop(ClaimPlacement.Entry entry) {
         Hold hold = holds.get(entry.claim().key());
         if (hold == null || !hold.entry().equals(entry)) {
             return false;
@@ -168,26 +168,27 @@ public final class DeviceTable {
     }
 
     /** Whether this claim lets the pod be bound to the node. */
-    public Readiness readiness(ResourceKey key, String podUid, String node, Map<String, String> labels, Instant now) {
+    public ClaimReadiness readiness(
+            ResourceKey key, String podUid, String node, Map<String, String> labels, Instant now) {
         DeviceClaim claim = claims.get(key);
         String name = "claim " + key.namespace() + '/' + key.name();
         if (claim == null || claim.object().header().terminating()) {
-            return new Readiness.Lost(name + " got deleted in the meantime");
+            return new ClaimReadiness.Lost(name + " got deleted in the meantime");
         }
         if (!claim.isAllocated() || !claim.isReservedFor(podUid)) {
-            return new Readiness.Lost(name + " got deallocated elsewhere in the meantime");
+            return new ClaimReadiness.Lost(name + " got deallocated elsewhere in the meantime");
         }
         if (!claim.scope().contains(node, labels)) {
-            return new Readiness.Lost(name + " got allocated elsewhere in the meantime");
+            return new ClaimReadiness.Lost(name + " got allocated elsewhere in the meantime");
         }
         for (Grant grant : claim.grants()) {
             DeviceId id = grant.device();
             if (usage.isOvercommitted(id, pools.find(id.pool(), node))) {
-                return new Readiness.Unusable(
+                return new ClaimReadiness.Unusable(
                         name + ": device " + id.pool() + '/' + id.name() + " is allocated to other claims");
             }
         }
-        return Readiness.ofConditions(claim, now);
+        return ClaimReadiness.ofConditions(claim, now);
     }
 
     /** A claim that an earlier attempt has made for the pod's extended resources; null for none. */
@@ -224,7 +225,7 @@ public final class DeviceTable {
         return pools;
     }
 
-    DeviceUsage usage() {
+    GrantTotals usage() {
         return usage;
     }
 }

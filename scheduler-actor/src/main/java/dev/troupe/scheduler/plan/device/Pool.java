@@ -20,9 +20,9 @@ final class Pool {
             .thenComparing(pool -> pool.id.name());
 
     private final PoolId id;
-    private final Map<String, Device> byName = new HashMap<>();
-    private final Map<String, List<Device>> byNode = new HashMap<>();
-    private final List<Device> networked = new ArrayList<>();
+    private final Map<String, OfferedDevice> byName = new HashMap<>();
+    private final Map<String, List<OfferedDevice>> byNode = new HashMap<>();
+    private final List<OfferedDevice> networked = new ArrayList<>();
     private final Set<NodeScope> networks = new HashSet<>();
     private final Map<Counter, Quantity> counters = new HashMap<>();
     private final boolean complete;
@@ -47,7 +47,7 @@ final class Pool {
         current.forEach(slice -> slice.devices().forEach(this::add));
     }
 
-    private void add(Device device) {
+    private void add(OfferedDevice device) {
         valid &= byName.put(device.id().name(), device) == null;
         valid &= counters.keySet().containsAll(device.counters().keySet());
         needsBinding |= !device.tree().path("bindingConditions").isEmpty();
@@ -88,8 +88,8 @@ final class Pool {
     }
 
     /** The devices that this node can use. */
-    List<Device> devices(String node, Map<String, String> labels) {
-        List<Device> local = byNode.getOrDefault(node, List.of());
+    List<OfferedDevice> devices(String node, Map<String, String> labels) {
+        List<OfferedDevice> local = byNode.getOrDefault(node, List.of());
         if (networked.isEmpty()) {
             return local;
         }
@@ -102,12 +102,12 @@ final class Pool {
                 .toList();
     }
 
-    Collection<Device> all() {
+    Collection<OfferedDevice> all() {
         return byName.values();
     }
 
     @Nullable
-    Device device(String name) {
+    OfferedDevice device(String name) {
         return byName.get(name);
     }
 

@@ -42,7 +42,7 @@ final class SearchBudget {
      * @param kind with {@code owner}, whose selectors they are, for messages
      * @throws AllocationException if one fails, or all have cost too much
      */
-    boolean matches(Device device, List<String> expressions, String kind, Object owner) {
+    boolean matches(OfferedDevice device, List<String> expressions, String kind, Object owner) {
         for (int i = 0; i < expressions.size(); i++) {
             Boolean known = device.verdict(expressions.get(i));
             if (!(known != null
@@ -54,7 +54,7 @@ final class SearchBudget {
         return true;
     }
 
-    private boolean evaluate(Device device, String expression, String name) {
+    private boolean evaluate(OfferedDevice device, String expression, String name) {
         spend(EVALUATION);
         DeviceSelector selector;
         try {

@@ -20,7 +20,7 @@ record Slice(
         long generation,
         long siblings,
         NodeScope scope,
-        List<Device> devices,
+        List<OfferedDevice> devices,
         List<String> counterSets,
         Map<Counter, Quantity> counters) {
 
@@ -29,10 +29,10 @@ record Slice(
         PoolId pool = new PoolId(Json.text(spec, "driver"), Json.text(spec.path("pool"), "name"));
         NodeScope scope = NodeScope.of(spec, object.header().nodeName());
         boolean perDevice = spec.path("perDeviceNodeSelection").asBoolean();
-        List<Device> devices = new ArrayList<>();
+        List<OfferedDevice> devices = new ArrayList<>();
         for (JsonNode device : spec.path("devices")) {
-            devices.add(
-                    new Device(pool, device, perDevice ? NodeScope.of(device, Json.text(device, "nodeName")) : scope));
+            devices.add(new OfferedDevice(
+                    pool, device, perDevice ? NodeScope.of(device, Json.text(device, "nodeName")) : scope));
         }
         List<String> sets = new ArrayList<>();
         Map<Counter, Quantity> counters = new HashMap<>();

@@ -22,7 +22,7 @@ public interface Filter {
             new VolumeBinding(),
             new PodTopologySpread(),
             new InterPodAffinity(),
-            new DynamicResources(),
+            new DynamicResourcesFit(),
             new NodeDeclaredFeatures());
 
     /** Whether the rule can exclude any node for this pod. */

@@ -39,7 +39,7 @@ public final class NodeResourcesFit implements Filter {
         return true;
     }
 
-    /** Whether {@link DynamicResources} decides about this extended resource, because the node does not have it itself. */
+    /** Whether {@link DynamicResourcesFit} decides about this extended resource, because the node does not have it itself. */
     private static boolean comesFromClass(NodeTable nodes, int place, int scalar) {
         return nodes.allocatableScalar(place, scalar) == 0
                 && nodes.devices().classFor(nodes.scalarName(scalar)) != null;

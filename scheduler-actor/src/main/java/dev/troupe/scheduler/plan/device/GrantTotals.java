@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The sum of all grants for each device, so that no decision has to read the claims. For one thread. */
-final class DeviceUsage {
+final class GrantTotals {
     private final Map<DeviceId, Use> uses = new HashMap<>();
 
     private static final class Use {
@@ -33,7 +33,7 @@ final class DeviceUsage {
     }
 
     /** Whether no further claim can have the device, whatever it asks for. */
-    boolean isTaken(Device device) {
+    boolean isTaken(OfferedDevice device) {
         Use use = uses.get(device.id());
         return use != null && (use.exclusive > 0 || !device.isShareable());
     }
@@ -48,7 +48,7 @@ final class DeviceUsage {
         if (use != null && use.exclusive > 0 && use.holders > 1) {
             return true;
         }
-        Device device = pool == null ? null : pool.device(id.name());
+        OfferedDevice device = pool == null ? null : pool.device(id.name());
         if (use == null || pool == null || device == null) {
             return false;
         }
@@ -61,9 +61,9 @@ final class DeviceUsage {
         return !device.counters().isEmpty() && exceedsCounters(device, pool);
     }
 
-    private boolean exceedsCounters(Device device, Pool pool) {
+    private boolean exceedsCounters(OfferedDevice device, Pool pool) {
         Map<Counter, Quantity> used = new HashMap<>();
-        for (Device each : pool.all()) {
+        for (OfferedDevice each : pool.all()) {
             if (uses.containsKey(each.id())) {
                 each.counters().forEach((counter, amount) -> used.merge(counter, amount, Quantity::add));
             }

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class AllocatorTest {
+class DeviceSearchTest {
     private static final String NONE = "cannot allocate all claims";
 
     private final InMemoryCluster cluster = new InMemoryCluster(new ManualClock());
@@ -52,7 +52,7 @@ class AllocatorTest {
     private JsonNode allocate(String devices) {
         DeviceAttempt attempt = attempt(devices);
         assertThat(attempt.reason(nodes, 0)).isEmpty();
-        Placement.Entry entry =
+        ClaimPlacement.Entry entry =
                 attempt.placement(nodes, 0, Instant.EPOCH).claims().getFirst();
         nodes.devices().hold(entry);
         return Objects.requireNonNull(entry.allocation());

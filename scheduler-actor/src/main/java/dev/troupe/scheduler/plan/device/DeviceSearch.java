@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * the first complete answer. The devices of one request are tried as sets, not in each order. While it searches, its choices count in
  * the cluster's usage; it takes them back before it returns. For one use.
  */
-final class Allocator {
+final class DeviceSearch {
     /** The API's limit for the results of one claim. */
     static final int MOST_DEVICES = 32;
 
@@ -22,11 +22,11 @@ final class Allocator {
 
     private final DeviceTable table;
     private final String node;
-    private final DeviceUsage usage;
+    private final GrantTotals usage;
     private final List<Demand> demands;
     private final SearchBudget budget;
     private final List<Pool> pools;
-    private final List<List<Device>> offered = new ArrayList<>();
+    private final List<List<OfferedDevice>> offered = new ArrayList<>();
     private final List<List<Choice>> chosen = new ArrayList<>();
     private int taken;
 
@@ -34,7 +34,8 @@ final class Allocator {
     private record Position(int claim, int request, DeviceRequest wanted) {}
 
     /** @param demands their classes must exist */
-    Allocator(DeviceTable table, List<Demand> demands, String node, Map<String, String> labels, SearchBudget budget) {
+    DeviceSearch(
+            DeviceTable table, List<Demand> demands, String node, Map<String, String> labels, SearchBudget budget) {
         this.table = table;
         this.node = node;
         this.usage = table.usage();
@@ -90,8 +91,8 @@ final class Allocator {
         if (needed <= 1) {
             return true;
         }
-        for (List<Device> devices : offered) {
-            for (Device device : devices) {
+        for (List<OfferedDevice> devices : offered) {
+            for (OfferedDevice device : devices) {
                 budget.spend(1);
                 if (!usage.isTaken(device) && (device.isShareable() || --needed == 0)) {
                     return true;
@@ -129,8 +130,8 @@ final class Allocator {
             requireWholePools(at);
         }
         List<Choice> candidates = new ArrayList<>();
-        for (List<Device> devices : offered) {
-            for (Device device : devices) {
+        for (List<OfferedDevice> devices : offered) {
+            for (OfferedDevice device : devices) {
                 Choice choice = candidate(at, device);
                 // One device is taken without a look at the others, which may be thousands.
                 if (choice != null && single && room > 0 && choose(at, List.of(choice), 0, 1)) {
@@ -160,7 +161,7 @@ final class Allocator {
     }
 
     /** The device for this request; null if it does not match. For a request of all devices, those in use match too. */
-    private @Nullable Choice candidate(Position at, Device device) {
+    private @Nullable Choice candidate(Position at, OfferedDevice device) {
         budget.spend(1);
         DeviceRequest wanted = at.wanted();
         if (!wanted.all() && !isAvailable(wanted, device)) {
@@ -188,12 +189,12 @@ final class Allocator {
                         new Grant(device.id(), device.isShareable(), device.isShareable() ? consumed : Map.of()));
     }
 
-    private boolean isAvailable(DeviceRequest wanted, Device device) {
+    private boolean isAvailable(DeviceRequest wanted, OfferedDevice device) {
         return (wanted.admin() || !usage.isTaken(device)) && device.isToleratedBy(wanted.tolerations());
     }
 
     /** What the request needs of each capacity; null if the device could not give it even when idle. */
-    private static @Nullable Map<String, Quantity> consumption(DeviceRequest wanted, Device device) {
+    private static @Nullable Map<String, Quantity> consumption(DeviceRequest wanted, OfferedDevice device) {
         if (!device.capacities().keySet().containsAll(wanted.capacities().keySet())) {
             return null;
         }
@@ -227,7 +228,7 @@ final class Allocator {
     private boolean take(Position at, Choice choice) {
         List<Choice> earlier = chosen.get(at.claim());
         List<Demand.Constraint> constraints = demands.get(at.claim()).constraints();
-        Device device = choice.device();
+        OfferedDevice device = choice.device();
         budget.spend((1L + earlier.size()) * (1 + constraints.size()));
         if (!isAvailable(at.wanted(), device)
                 || (!device.isShareable()

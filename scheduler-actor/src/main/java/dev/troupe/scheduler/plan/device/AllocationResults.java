@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Writes choices as a claim's {@code status.allocation}. */
-final class Allocations {
-    private Allocations() {}
+final class AllocationResults {
+    private AllocationResults() {}
 
     /** @param shareIds gives each use of a shared device its identity */
     static ObjectNode of(

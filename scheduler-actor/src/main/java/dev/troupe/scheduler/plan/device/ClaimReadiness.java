@@ -7,24 +7,24 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Whether a pod may be bound, judged by a claim as the feed shows it after the scheduler's write. */
-public sealed interface Readiness {
+public sealed interface ClaimReadiness {
     /** How long a driver may take to attach a device; kube-scheduler's default. */
     Duration BINDING_TIMEOUT = Duration.ofMinutes(10);
 
     /** The claim does not keep the pod back. */
-    record Ready() implements Readiness {}
+    record Ready() implements ClaimReadiness {}
 
     /** A driver has yet to report a binding condition. */
-    record Waiting() implements Readiness {}
+    record Waiting() implements ClaimReadiness {}
 
     /** The claim was changed by somebody else; the pod needs a new attempt. */
-    record Lost(String why) implements Readiness {}
+    record Lost(String why) implements ClaimReadiness {}
 
     /** The allocation must be given back. */
-    record Unusable(String why) implements Readiness {}
+    record Unusable(String why) implements ClaimReadiness {}
 
     /** By the binding conditions of the claim's devices. */
-    static Readiness ofConditions(DeviceClaim claim, Instant now) {
+    static ClaimReadiness ofConditions(DeviceClaim claim, Instant now) {
         boolean waiting = false;
         for (JsonNode result : claim.allocation().path("devices").path("results")) {
             JsonNode conditions = conditions(claim, result);

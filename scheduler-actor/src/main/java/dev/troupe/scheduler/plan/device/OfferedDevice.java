@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A device of a ResourceSlice. It remembers what selectors said about it, until its slice changes. For one thread. */
-final class Device {
+final class OfferedDevice {
     private static final int MOST_VERDICTS = 32;
 
     private final DeviceId id;
@@ -27,7 +27,7 @@ final class Device {
     private final Map<Counter, Quantity> counters = new HashMap<>();
     private final Map<String, Boolean> verdicts = new HashMap<>();
 
-    Device(PoolId pool, JsonNode tree, NodeScope scope) {
+    OfferedDevice(PoolId pool, JsonNode tree, NodeScope scope) {
         this.id = new DeviceId(pool, Json.text(tree, "name"));
         this.tree = tree;
         this.scope = scope;

@@ -10,14 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The node must be able to use the pod's allocated ResourceClaims, and have devices for the others. */
-public final class DynamicResources implements Filter {
+public final class DynamicResourcesFit implements Filter {
     private final @Nullable DeviceAttempt attempt;
 
-    public DynamicResources() {
+    public DynamicResourcesFit() {
         this(null);
     }
 
-    private DynamicResources(@Nullable DeviceAttempt attempt) {
+    private DynamicResourcesFit(@Nullable DeviceAttempt attempt) {
         this.attempt = attempt;
     }
 
@@ -28,7 +28,7 @@ public final class DynamicResources implements Filter {
 
     @Override
     public Filter prepare(PodInfo pod, NodeTable nodes) {
-        return concerns(pod, nodes) ? new DynamicResources(nodes.devices().attempt(pod)) : this;
+        return concerns(pod, nodes) ? new DynamicResourcesFit(nodes.devices().attempt(pod)) : this;
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param extendedStatus the pod's {@code status.extendedResourceClaimStatus}; null for none
  */
-public record Placement(List<Entry> claims, @Nullable ObjectNode extendedStatus) {
+public record ClaimPlacement(List<Entry> claims, @Nullable ObjectNode extendedStatus) {
     /**
      * A claim to reserve for the pod.
      *
