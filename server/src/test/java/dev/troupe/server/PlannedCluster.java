@@ -66,6 +66,7 @@ final class PlannedCluster implements AutoCloseable {
                     status:
                       allocatable: {cpu: "4", memory: 8Gi, pods: "110"}
                       nodeInfo: {kubeletVersion: v1.36.0+troupe}
+                      declaredFeatures: [RestartAllContainersOnContainerExits]
                       conditions: [{type: Ready, status: "True"}]
                     """.formatted(i));
         }
