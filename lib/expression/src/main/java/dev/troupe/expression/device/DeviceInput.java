@@ -3,6 +3,7 @@ package dev.troupe.expression.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ForwardingMap;
 import dev.cel.runtime.CelVariableResolver;
+import dev.troupe.api.Failures;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.expression.KubernetesFunctions;
 import dev.troupe.expression.admission.ExpressionException;
@@ -71,7 +72,7 @@ public final class DeviceInput implements CelVariableResolver {
                     domains.computeIfAbsent(slash < 0 ? driver : name.substring(0, slash), missing -> new HashMap<>())
                             .put(name.substring(slash + 1), value.apply(entry.getValue()));
                 } catch (IllegalArgumentException e) {
-                    throw new ExpressionException("attribute " + name + ": " + e.getMessage());
+                    throw new ExpressionException("attribute " + name + ": " + Failures.text(e));
                 }
             }
         }
