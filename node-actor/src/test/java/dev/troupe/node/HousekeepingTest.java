@@ -141,12 +141,17 @@ class HousekeepingTest {
         for (int i = 1; i <= 8; i++) {
             create("web-" + i, "i" + i + ":1", i);
         }
+        // An image is there before its pod has started, and the clock must not run ahead of that start.
+        for (int i = 1; i <= 8; i++) {
+            harness.awaitPhase("web-" + i, "Running");
+        }
         await().until(() -> images().size() == 8);
         harness.passTimeUntil(
                 Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
         harness.clock.advance(Duration.ofMinutes(2)); // Younger images stay.
         harness.settle();
         create("web-9", "i9:1", 9);
+        harness.awaitPhase("web-9", "Running");
         await().until(() -> images().size() == 9);
 
         harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> images().size() == 8);
