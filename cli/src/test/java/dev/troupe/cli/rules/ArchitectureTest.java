@@ -78,10 +78,8 @@ class ArchitectureTest {
             "ServerCertificate",
             "Watchdog",
             // Settings of the kernel.
-            "BridgeNetfilter",
-            "ConntrackSettings",
             "Forwarding",
-            "LinuxPodNetwork",
+            "KernelFiles",
             "NodeCgroup",
             "PodCgroups",
             "RouteLocalnet",

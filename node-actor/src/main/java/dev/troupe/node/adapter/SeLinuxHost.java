@@ -1,12 +1,12 @@
 package dev.troupe.node.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.file.KernelFiles;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ public record SeLinuxHost(Path folder) {
         }
         try {
             // The kernel only checks a context that is written here.
-            Files.writeString(folder.resolve("context"), RUNTIME_CONTEXT, StandardOpenOption.WRITE);
+            KernelFiles.write(folder.resolve("context"), RUNTIME_CONTEXT);
             return true;
         } catch (IOException e) {
             LOG.debug("SELinux does not know {}: {}", RUNTIME_CONTEXT, Failures.text(e));

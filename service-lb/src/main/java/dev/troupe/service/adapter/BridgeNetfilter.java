@@ -1,5 +1,6 @@
 package dev.troupe.service.adapter;
 
+import dev.troupe.host.file.KernelFiles;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ public final class BridgeNetfilter {
         for (String name : SETTINGS) {
             Path setting = settings.resolve(name);
             if (!Files.readString(setting).strip().equals(ON)) {
-                Files.writeString(setting, ON);
+                KernelFiles.write(setting, ON);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.troupe.service.adapter;
 
+import dev.troupe.host.file.KernelFiles;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class ConntrackSettings {
             }
             // The kernel returns a setting only in the first read, so that must be large enough.
             if (Files.readAllLines(setting).equals(List.of(Integer.toString(wanted.kernelDefault())))) {
-                Files.writeString(setting, wanted.value() + "\n");
+                KernelFiles.write(setting, wanted.value() + "\n");
             }
         }
     }

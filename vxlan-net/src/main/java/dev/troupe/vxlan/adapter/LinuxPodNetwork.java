@@ -1,6 +1,7 @@
 package dev.troupe.vxlan.adapter;
 
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.KernelFiles;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.StaleReservations;
@@ -93,7 +94,7 @@ public final class LinuxPodNetwork {
     /** Writes only differences: /proc/sys may be read-only where it is already set. */
     private static void set(Path setting, String value) throws IOException {
         if (!Files.readString(setting).strip().equals(value)) {
-            Files.writeString(setting, value);
+            KernelFiles.write(setting, value);
         }
     }
 }
