@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,7 +129,8 @@ class StaticPodsTest {
 
         Files.delete(file);
         until(() -> harness.cluster.find(WEB).isEmpty() && harness.containers().isEmpty());
-        assertThat(harness.settings.paths().state().resolve("static-pods")).isEmptyDirectory();
+        Path kept = harness.settings.paths().state().resolve("static-pods");
+        await().untilAsserted(() -> assertThat(kept).isEmptyDirectory());
     }
 
     @Test
@@ -177,7 +180,7 @@ class StaticPodsTest {
         until(() -> harness.runs("web"));
         String id = harness.running("web").id();
         pass(12);
-        assertThat(harness.ping()).isNotEmpty();
+        assertThat(await().until(harness::ping, Objects::nonNull)).isNotEmpty();
 
         harness.cluster.setDatabaseAway(false);
         harness.cluster.refuse(request -> null);

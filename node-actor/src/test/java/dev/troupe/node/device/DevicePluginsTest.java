@@ -240,6 +240,7 @@ class DevicePluginsTest {
         plugin(GPU, false, "a").hangs = true;
         plugin("example.com/fpga", false, "x");
         CompletableFuture<Void> stuck = devices.prepare(pod("1", GPU, 1)).toCompletableFuture();
+        await().until(() -> fakes.getFirst().hasUnansweredCall);
 
         assertThat(ids(run(pod("2", "example.com/fpga", 1)))).isEqualTo("x");
         assertThat(stuck).isNotDone();

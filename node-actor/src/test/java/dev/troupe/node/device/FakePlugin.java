@@ -29,6 +29,7 @@ final class FakePlugin extends DevicePluginGrpc.DevicePluginImplBase implements 
     final List<List<String>> preStarts = new CopyOnWriteArrayList<>();
     volatile List<String> preferred = List.of();
     volatile boolean hangs;
+    volatile boolean hasUnansweredCall;
     volatile String hostPath = "/var/lib/kubelet/device-plugins/lib";
 
     private final boolean needsPreStart;
@@ -92,6 +93,7 @@ final class FakePlugin extends DevicePluginGrpc.DevicePluginImplBase implements 
     @Override
     public void allocate(AllocateRequest request, StreamObserver<AllocateResponse> response) {
         if (hangs) {
+            hasUnansweredCall = true;
             return;
         }
         List<String> ids = request.getContainers(0).getIdsList();
