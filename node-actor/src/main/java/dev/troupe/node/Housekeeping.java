@@ -107,6 +107,10 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     }
 
     private void look() {
+        // Asked first, so that the listing does not have the containers of that pod.
+        if (machine.hasPodLeft()) {
+            pressure = pressure.podLeft();
+        }
         CompletionStage<Command> seen = parts.runtime()
                 .imageFileSystem()
                 .thenCompose(files -> parts.runtime()
@@ -134,9 +138,6 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                 new ArrayList<>(machine.thresholds().observeImages(space, now));
         boolean imagesShort = !shortages.isEmpty();
         shortages.addAll(machine.thresholds().observeNode(nodeSpace(), now));
-        if (machine.hasPodLeft()) {
-            pressure = pressure.podLeft();
-        }
         if (collection == null) {
             begin(space, shortages, now);
         }

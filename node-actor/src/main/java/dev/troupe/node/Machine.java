@@ -66,9 +66,9 @@ final class Machine {
         return thresholds;
     }
 
-    /** Sets what is known about this machine's disks. */
+    /** Sets what is known about this machine's disks. A check that began before a pod left shows no shortage. */
     synchronized void tell(NodeFacts.Storage seen) {
-        storage = seen;
+        storage = podLeft ? new NodeFacts.Storage(seen.pressure(), List.of(), seen.images()) : seen;
     }
 
     /** From now on the node is not ready. */
@@ -91,7 +91,7 @@ final class Machine {
     synchronized void podLeft() {
         podLeft = true;
         if (storage != null) {
-            storage = new NodeFacts.Storage(storage.pressure(), List.of(), storage.images());
+            tell(storage);
         }
     }
 

@@ -39,13 +39,15 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     private final EvictionCandidates candidates;
     private final ActorRef<Victim> agent;
     private @Nullable Leaving leaving;
+    private int evictions;
 
     /** Messages of this actor. */
     sealed interface Command {}
 
     private record Look() implements Command {}
 
-    private record Measured(Shortage shortage, List<Candidate> candidates) implements Command {}
+    /** @param evictions their number when the measurement began */
+    private record Measured(Shortage shortage, List<Candidate> candidates, int evictions) implements Command {}
 
     private record NotMeasured(Throwable why) implements Command {}
 
@@ -77,7 +79,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Look look -> look();
-            case Measured(var shortage, var measured) -> evict(shortage, measured);
+            case Measured measured -> evict(measured);
             case NotMeasured(var why) ->
                 getContext().getLog().warn("cannot choose a pod to evict: {}", Failures.text(why));
         }
@@ -114,18 +116,23 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     }
 
     private void measure(Shortage shortage) {
+        int before = evictions;
         getContext()
                 .pipeToSelf(
                         candidates.of(shortage.resource()),
-                        (found, failure) -> failure == null ? new Measured(shortage, found) : new NotMeasured(failure));
+                        (found, failure) ->
+                                failure == null ? new Measured(shortage, found, before) : new NotMeasured(failure));
     }
 
-    private void evict(Shortage shortage, List<Candidate> measured) {
-        if (leaving != null) {
-            return; // A slow measurement from before it.
+    private void evict(Measured measured) {
+        if (measured.evictions() != evictions) {
+            return; // A slow measurement from before the last eviction, which may have ended the shortage.
         }
+        Shortage shortage = measured.shortage();
         EvictionRanking.first(
-                        measured, shortage, parts.settings().storage().soft().maxPodGrace())
+                        measured.candidates(),
+                        shortage,
+                        parts.settings().storage().soft().maxPodGrace())
                 .ifPresentOrElse(
                         victim -> evict(victim, shortage),
                         () -> getContext()
@@ -134,6 +141,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     }
 
     private void evict(Victim victim, Shortage shortage) {
+        evictions++;
         EvictionMetrics.evicted(shortage);
         getContext().getLog().warn("evicting pod {}: {}", victim.uid(), victim.message());
         Duration grace = Duration.ofSeconds(shortage.urgency() == Urgency.HARD ? 0 : victim.graceSeconds());

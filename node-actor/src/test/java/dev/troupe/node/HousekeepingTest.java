@@ -154,6 +154,12 @@ class HousekeepingTest {
         harness.awaitPhase("web-9", "Running");
         await().until(() -> images().size() == 9);
 
+        // The agent waits only 30 seconds for an evicted pod, so the clock must be slow while that pod ends.
+        harness.passTimeUntil(Duration.ofMinutes(2), Duration.ofSeconds(1), () -> told("Evicted"));
+        harness.passTimeUntil(
+                Duration.ofSeconds(10),
+                Duration.ofMillis(100),
+                () -> harness.containers().size() == 8 && harness.volumes.mounted.size() == 8);
         harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> images().size() == 8);
         JsonNode evicted = harness.status("web-1");
         assertThat(evicted.path("phase").asText()).isEqualTo("Failed");

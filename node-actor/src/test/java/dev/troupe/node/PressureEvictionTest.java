@@ -183,6 +183,7 @@ class PressureEvictionTest {
 
     private void diskIsFull() {
         Shortage shortage = new Shortage(EvictionRanking.DISK, 1 << 30, 1 << 20);
+        machine.hasPodLeft(); // Every check of the disks begins with this.
         machine.tell(new NodeFacts.Storage(true, List.of(shortage), List.of()));
     }
 
