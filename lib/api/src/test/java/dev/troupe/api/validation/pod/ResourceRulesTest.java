@@ -70,6 +70,7 @@ class ResourceRulesTest {
     @Test
     void wantsWholeHugePages() {
         assertThat(resources("{limits: {hugepages-2Mi: 4Mi, memory: 1Gi}}")).isEmpty();
+        assertThat(resources("{limits: {hugepages-2Mi: 0, memory: 1Gi}}")).isEmpty();
         assertThat(resources("{limits: {hugepages-2Mi: 3Mi, memory: 1Gi}}"))
                 .contains("spec.containers[0].resources.limits[hugepages-2Mi]: Invalid value: \"3Mi\": 3Mi is not"
                         + " positive integer multiple of hugepages-2Mi");
