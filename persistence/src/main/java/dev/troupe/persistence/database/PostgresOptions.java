@@ -35,6 +35,8 @@ final class PostgresOptions {
                 "unix_socket_directories", data.toString().length() > MAX_SOCKET_FOLDER_LENGTH ? "" : data.toString());
         options.put("max_connections", Integer.toString(settings.maxConnections()));
         options.put("shared_buffers", settings.sharedBuffersMib() + "MB");
+        // The node offers all huge pages of the machine to pods.
+        options.put("huge_pages", "off");
         options.put("autovacuum_naptime", Math.max(1, settings.vacuumEvery().toSeconds()) + "s");
         durability(options);
         quietness(options);

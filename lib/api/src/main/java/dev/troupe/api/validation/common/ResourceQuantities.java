@@ -65,8 +65,7 @@ public final class ResourceQuantities {
     /** Checks that a quantity of huge pages is a multiple of the page size in the resource's name. */
     public static void hugePages(String resource, Quantity quantity, Path path, Errors errors) {
         Quantity size = Quantity.parseOrNull(resource.substring(HUGE_PAGES.length()));
-        boolean divisible =
-                size != null && size.value() > 0 && quantity.value() % size.value() == 0;
+        boolean divisible = size != null && size.value() > 0 && quantity.value() % size.value() == 0;
         if (!divisible) {
             errors.invalid(path, quantity.toString(), quantity + " is not positive integer multiple of " + resource);
         }
