@@ -80,7 +80,12 @@ record NodeContainers(
         UserRuntimeImages images = new UserRuntimeImages(noted, node.data().resolve("inbox"));
         NodeFolders.close(images.inbox());
         return new NodeContainers(
-                found.connect(network.packets(), network.policies()), network, agent, images, images, Optional::empty);
+                found.connect(network.proxy().hostPorts(), network.policies().barrier()),
+                network,
+                agent,
+                images,
+                images,
+                Optional::empty);
     }
 
     private static NodeContainers own(NodeConfig node, Config config, Config agent) throws IOException {
@@ -96,7 +101,8 @@ record NodeContainers(
         if (node.run().equals(Volumes.RUN_FOLDER_OF_MACHINE)) {
             CrictlConfig.of(containerd.directory()).create();
         }
-        CriRuntime runtime = containerd.connect(network.packets(), network.policies());
+        CriRuntime runtime = containerd.connect(
+                network.proxy().hostPorts(), network.policies().barrier());
         ContainerdImages images = new ContainerdImages(containerd);
         // Only if it is missing: loading takes longer than everything else here.
         if (containerd.hasOwnPauseImage()

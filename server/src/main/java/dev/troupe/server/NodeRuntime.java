@@ -42,13 +42,13 @@ import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.server.jvm.MailboxMetrics;
-import dev.troupe.server.network.IngressWiring;
+import dev.troupe.server.network.NetworkContext;
 import dev.troupe.server.network.PodNetworking;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.service.Omissions;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.MachineProbe;
-import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.storage.SimulatedVolumes;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
@@ -80,7 +80,6 @@ final class NodeRuntime {
     private final NodeAgentSettings settings;
     private final ContainerRuntime runtime;
     private final Optional<PodNetworking> network;
-    private final IngressSettings ingress;
     private final ImageStore images;
     private final ImageMounts imageVolumes;
     private final UsageMeter meter;
@@ -102,7 +101,6 @@ final class NodeRuntime {
         this.settings = settings;
         this.runtime = runtime;
         this.network = network;
-        this.ingress = IngressSettings.from(config);
         this.images = images;
         this.imageVolumes = imageVolumes;
         this.meter = new UsageMeter(settings, runtime, runtimePid);
@@ -175,8 +173,7 @@ final class NodeRuntime {
         system.systemActorOf(statics.keeper(cluster, api, clock, blocking), "static-pods", Props.empty());
         ChangeFeed feed = statics.feed(cluster);
         ObjectClient objects = statics.client(api, blocking);
-        EndpointDrain rotation =
-                network.<EndpointDrain>map(PodNetworking::rotation).orElse(EndpointDrain.NONE);
+        EndpointDrain rotation = network.map(pods -> pods.proxy().rotation()).orElse(EndpointDrain.NONE);
         DynamicResources claims =
                 new DynamicResources(node.name(), settings.paths().state(), objects, feed, clock, blocking);
         Devices devices = new Devices(node, settings, feed, events, clock, blocking);
@@ -242,10 +239,11 @@ final class NodeRuntime {
             Omissions omissions = new Omissions(node.name(), feed, events);
             Reachability reachability =
                     new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
-            pods.startServices(system, settings, reachability, feed, omissions, blocking);
-            pods.startPolicies(system, statics.feedWithOwnKeys(feed), omissions, blocking);
-            IngressWiring.start(system, node, ingress, feed, events, pods.taken(), reachability);
-            PortCondition.keep(system, node.name(), pods.taken()::told, objects, feed, clock);
+            TakenPorts taken = new TakenPorts();
+            NetworkContext context = new NetworkContext(
+                    system, node, settings, objects, feed, events, omissions, reachability, taken, clock, blocking);
+            pods.start(context, statics.feedWithOwnKeys(feed));
+            PortCondition.keep(system, node.name(), taken::told, objects, feed, clock);
         });
     }
 

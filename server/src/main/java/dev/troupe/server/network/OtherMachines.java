@@ -1,6 +1,7 @@
 package dev.troupe.server.network;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.dns.ClusterDns;
@@ -12,6 +13,7 @@ import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -23,31 +25,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes the overlay's peers to the parts that bridge a failure without the control plane. */
-record OtherMachines(DnsFailover failover, Vtep.Forwarder forwarder, Reachability reachability)
+record OtherMachines(Optional<DnsFailover> failover, Vtep.Forwarder forwarder, Reachability reachability)
         implements Consumer<List<Peer>> {
     private static final Logger LOG = LoggerFactory.getLogger(OtherMachines.class);
 
     /** Starts the heartbeats of DNS and the checks of machines, which both end with the actor system. */
-    static OtherMachines start(
-            ActorSystem<?> system,
-            DnsFailoverScript script,
-            ClusterDns dns,
-            Vtep.Forwarder forwarder,
-            Reachability reachability,
-            Executor blocking) {
+    static OtherMachines start(NetworkContext context, ClusterDns dns, String dnsAddress, OverlayWiring overlay) {
+        Vtep vtep = overlay.vtep();
+        // Neighbours answer through the overlay's device.
+        Optional<DnsFailover> failover = overlay.enabled() && context.enabled(NetworkPart.DNS)
+                ? Optional.of(startFailover(context, dns, dnsAddress, vtep))
+                : Optional.empty();
+        OtherMachines others = new OtherMachines(failover, vtep.forwarder(), context.reachability());
+        others.checkRepeatedly(context.system(), context.blocking());
+        return others;
+    }
+
+    private static DnsFailover startFailover(NetworkContext context, ClusterDns dns, String dnsAddress, Vtep vtep) {
+        DnsFailoverScript script = new DnsFailoverScript(
+                IpAddress.parseV4(dnsAddress), vtep.device(), vtep.subnet().base());
         DnsFailover failover;
         try {
-            failover = DnsFailover.start(script, new NftCommand(), dns::isServing, blocking);
+            failover = DnsFailover.start(script, new NftCommand(), dns::isServing, context.blocking());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open a socket for the heartbeats of DNS", e);
         }
-        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "dns-failover", () -> {
-            failover.close();
-            return CompletableFuture.completedFuture(Done.getInstance());
-        });
-        OtherMachines others = new OtherMachines(failover, forwarder, reachability);
-        others.checkRepeatedly(system, blocking);
-        return others;
+        CoordinatedShutdown.get(context.system())
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "dns-failover", () -> {
+                    failover.close();
+                    return CompletableFuture.completedFuture(Done.getInstance());
+                });
+        return failover;
     }
 
     private void checkRepeatedly(ActorSystem<?> system, Executor blocking) {
@@ -80,7 +88,7 @@ record OtherMachines(DnsFailover failover, Vtep.Forwarder forwarder, Reachabilit
                         peer.subnet().base()))
                 .toList();
         // An overlay that this JVM forwards ends with it, so only the stand-in can answer.
-        failover.use(forwarder == Vtep.Forwarder.KERNEL ? machines : List.of());
+        failover.ifPresent(dns -> dns.use(forwarder == Vtep.Forwarder.KERNEL ? machines : List.of()));
         reachability.use(machines);
     }
 }

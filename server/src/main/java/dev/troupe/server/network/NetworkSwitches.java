@@ -1,0 +1,21 @@
+package dev.troupe.server.network;
+
+import com.typesafe.config.Config;
+import dev.troupe.protocol.network.NetworkPart;
+import java.util.Set;
+
+/** Which parts of the network Troupe provides in this cluster. */
+public record NetworkSwitches(Set<NetworkPart> disabled) {
+    public NetworkSwitches {
+        disabled = Set.copyOf(disabled);
+    }
+
+    /** @param root the whole configuration */
+    public static NetworkSwitches from(Config root) {
+        return new NetworkSwitches(NetworkPart.parseAll(root.getStringList(NetworkPart.SETTING)));
+    }
+
+    public boolean enabled(NetworkPart part) {
+        return !disabled.contains(part);
+    }
+}

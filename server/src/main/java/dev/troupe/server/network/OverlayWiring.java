@@ -1,0 +1,109 @@
+package dev.troupe.server.network;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.vxlan.Overlay;
+import dev.troupe.vxlan.OverlaySettings;
+import dev.troupe.vxlan.adapter.LinuxPodNetwork;
+import dev.troupe.vxlan.adapter.MachineNetwork;
+import dev.troupe.vxlan.adapter.NetlinkMonitor;
+import dev.troupe.vxlan.adapter.VtepFactory;
+import dev.troupe.vxlan.plan.Peer;
+import dev.troupe.vxlan.plan.PeerClaim;
+import dev.troupe.vxlan.plan.PodNetwork;
+import dev.troupe.vxlan.plan.Vtep;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * The pod network of this node and its connection to those of other nodes.
+ *
+ * @param enabled false if another plugin provides them; then the devices named here do not exist
+ * @param vtep this node's VXLAN tunnel end point
+ * @param bridge the network device that connects this node's pods
+ * @param pods the range of all nodes' pods
+ * @param services the range of cluster IPs
+ */
+public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, IpNetwork pods, String services) {
+
+    /** Creates the pods' network. The runtime reads {@code cniConfig}. */
+    static OverlayWiring install(NodeConfig node, Config config, Path cniConfig) throws IOException {
+        NetworkInterface underlay = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(node.address()));
+        if (underlay == null) {
+            throw new IOException("no network device of this machine has the node's address " + node.address());
+        }
+        IpNetwork own = IpNetwork.parseV4(node.podSubnet());
+        IpNetwork all = IpNetwork.parseV4(config.getString("troupe.joining.pod-cidr"));
+        String services = config.getString("troupe.joining.service-cidr");
+        PodNetwork network = PodNetwork.of(node.networkName(), own, underlay.getMTU(), node.data());
+        OverlaySettings overlay = OverlaySettings.from(config);
+        Vtep vtep = new Vtep(
+                overlay.device(),
+                overlay.vni(),
+                overlay.udpPort(),
+                underlay.getName(),
+                node.address(),
+                Vtep.macOf(node.address()),
+                network.mtuBytes(),
+                own);
+        if (!NetworkSwitches.from(config).enabled(NetworkPart.POD_NETWORK)) {
+            // The ranges are not checked: the other plugin's devices and routes lie in them.
+            return new OverlayWiring(false, vtep, network.bridge(), all, services);
+        }
+        MachineNetwork.ranges(all.toString(), services, node.address()).check();
+        PodNetwork.mtuOver(underlay.getName(), underlay.getMTU());
+        new LinuxPodNetwork(network, cniConfig).install();
+        Vtep chosen = vtep.by(VtepFactory.choose(overlay.vtep(), vtep));
+        return new OverlayWiring(true, chosen, network.bridge(), all, services);
+    }
+
+    /** The agent's settings, with this network's values for the Node object. */
+    Config enrol(Config agent) {
+        // A further pod would find no address.
+        long mostPods = Math.min(agent.getInt("max-pods"), PodNetwork.podAddresses(vtep.subnet()));
+        Config withSubnet = agent.withValue("max-pods", ConfigValueFactory.fromAnyRef(mostPods))
+                .withValue(
+                        "pod-cidr", ConfigValueFactory.fromAnyRef(vtep.subnet().toString()));
+        return enabled
+                ? withSubnet.withValue(
+                        "annotations." + ConfigUtil.quoteString(PeerClaim.MAC_ANNOTATION),
+                        ConfigValueFactory.fromAnyRef(vtep.mac()))
+                : withSubnet;
+    }
+
+    /** Starts to maintain the kernel's routes to the pods of all nodes in the feed. */
+    void start(NetworkContext context, Consumer<List<Peer>> others) {
+        if (!enabled) {
+            return;
+        }
+        Overlay.Parts parts = new Overlay.Parts(
+                context.node().name(),
+                vtep,
+                pods,
+                services,
+                VtepFactory.of(vtep),
+                listener -> listen(vtep.device(), listener),
+                others,
+                context.feed(),
+                context.blocking());
+        context.system().systemActorOf(Overlay.create(parts), "overlay", Props.empty());
+    }
+
+    private static void listen(String device, Runnable listener) {
+        try {
+            NetlinkMonitor.listen(device, listener);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

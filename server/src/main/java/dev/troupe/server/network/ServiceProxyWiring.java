@@ -1,0 +1,129 @@
+package dev.troupe.server.network;
+
+import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.EndpointDrain;
+import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.service.EndpointDrainTracker;
+import dev.troupe.service.FirewallExceptionKeeper;
+import dev.troupe.service.NftablesProxier;
+import dev.troupe.service.ServiceProxy;
+import dev.troupe.service.adapter.BridgeNetfilter;
+import dev.troupe.service.adapter.BridgedRuleset;
+import dev.troupe.service.adapter.ConntrackCommand;
+import dev.troupe.service.adapter.ConntrackSettings;
+import dev.troupe.service.adapter.NftCommand;
+import dev.troupe.service.adapter.RouteLocalnet;
+import dev.troupe.service.adapter.ServiceHealthServer;
+import dev.troupe.service.dns.ClusterDns;
+import dev.troupe.service.plan.FirewallExceptions;
+import dev.troupe.service.plan.MasqueradeConfig;
+import dev.troupe.service.port.PacketFilter;
+import dev.troupe.vxlan.plan.PodNetwork;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.actor.typed.Props;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The node's packet rules: Services, host ports, masquerading, and exceptions in other firewalls. */
+public final class ServiceProxyWiring {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceProxyWiring.class);
+
+    /** In a larger subnet all packets are masqueraded, because the table would have an element for each address. */
+    private static final int MOST_HAIRPINS = 1 << 14;
+
+    /** Whether Services are forwarded. The other rules do not depend on it. */
+    private final boolean enabled;
+
+    private final NftablesProxier packets;
+    private final EndpointDrainTracker rotation = new EndpointDrainTracker();
+
+    private ServiceProxyWiring(boolean enabled, NftablesProxier packets) {
+        this.enabled = enabled;
+        this.packets = packets;
+    }
+
+    /** The rules are activated at their first use. */
+    static ServiceProxyWiring install(Config config, OverlayWiring overlay) {
+        boolean enabled = NetworkSwitches.from(config).enabled(NetworkPart.SERVICE_PROXY);
+        IpNetwork own = overlay.vtep().subnet();
+        MasqueradeConfig policy = new MasqueradeConfig(
+                own,
+                List.of(overlay.pods()),
+                enabled ? IpNetwork.parse(overlay.services()) : null,
+                showsBridgedPackets(own));
+        NftablesProxier packets = new NftablesProxier(
+                policy, packetRules(policy), new ConntrackCommand(), new RouteLocalnet(overlay.bridge()));
+        packets.keepEarlierRules();
+        setConntrackSettings();
+        return new ServiceProxyWiring(enabled, packets);
+    }
+
+    /** Where the runtime publishes the host ports of pods. */
+    public HostPorts hostPorts() {
+        return packets;
+    }
+
+    /** To which pods Services forward connections. */
+    public EndpointDrain rotation() {
+        return rotation;
+    }
+
+    /** Starts to forward packets for the Services in the feed to their pods. */
+    void start(NetworkContext context, OverlayWiring overlay, ClusterDns dns, String dnsAddress) {
+        FirewallExceptionKeeper.start(
+                context.system(),
+                FirewallExceptions.ofPods(overlay.bridge(), overlay.pods().toString(), dnsAddress),
+                context.blocking());
+        if (!enabled) {
+            // The table waits for the Services, and there are none.
+            packets.balance(Map.of()).exceptionally(failure -> {
+                LOG.warn("cannot write the node's packet rules: {}", Failures.text(failure));
+                return null;
+            });
+            return;
+        }
+        ServiceProxy.Parts parts = new ServiceProxy.Parts(
+                context.node().name(),
+                packets,
+                dns,
+                new ServiceHealthServer(context.node().address(), context.taken()),
+                rotation,
+                context.omissions(),
+                context.reachability(),
+                context.feed(),
+                context.blocking());
+        context.system().systemActorOf(ServiceProxy.create(parts), "service-proxy", Props.empty());
+    }
+
+    private static boolean showsBridgedPackets(IpNetwork pods) {
+        if (PodNetwork.podAddresses(pods) > MOST_HAIRPINS) {
+            return false;
+        }
+        try {
+            new BridgeNetfilter().show();
+            return true;
+        } catch (IOException e) {
+            LOG.warn("Services hide the client's address between pods of this node: {}", Failures.text(e));
+            return false;
+        }
+    }
+
+    private static void setConntrackSettings() {
+        try {
+            new ConntrackSettings().set();
+        } catch (IOException e) {
+            LOG.warn("the kernel keeps its own settings for tracked connections: {}", Failures.text(e));
+        }
+    }
+
+    private static PacketFilter packetRules(MasqueradeConfig policy) {
+        return policy.bridgeShown()
+                ? new BridgedRuleset("pods do not reach their neighbours through Services")
+                : new NftCommand();
+    }
+}
