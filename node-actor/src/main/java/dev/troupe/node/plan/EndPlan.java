@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,9 @@ public final class EndPlan {
         if (workerState.volumes() != PodWorkerState.VolumeState.GONE) {
             draft.add(new PodAction.UnmountVolumes());
         }
+        if (goal.remove() && !isEndReported(pod, observed)) {
+            return draft.plan();
+        }
         if (goal.remove() && allStopped(observed, workerState)) {
             remove(pod, observed, workerState, draft);
         } else if (pod != null && isOverByEviction(pod)) {
@@ -43,6 +47,24 @@ public final class EndPlan {
             observed.instances().forEach(i -> draft.add(new PodAction.RemoveContainer(i.id(), i.logPath())));
         }
         return draft.plan();
+    }
+
+    /**
+     * Whether the API knows how the containers ended. Their exit codes go with the sandbox, and the object can outlive
+     * it: a Job reads them after the deletion.
+     */
+    private static boolean isEndReported(@Nullable Pod pod, ObservedPodState observed) {
+        return pod == null
+                || Pods.hasTerminalPhase(pod)
+                || Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+                        .map(Container::getName)
+                        .filter(name -> observed.latest(name)
+                                .filter(ObservedPodState.Instance::exited)
+                                .isPresent())
+                        .map(name -> Pods.statusOf(pod, name))
+                        .allMatch(s -> s != null
+                                && s.getState() != null
+                                && s.getState().getTerminated() != null);
     }
 
     private static boolean isOverByEviction(Pod pod) {

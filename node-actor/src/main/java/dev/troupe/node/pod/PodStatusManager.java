@@ -55,7 +55,7 @@ final class PodStatusManager {
     /**
      * @param object the newest state of the pod
      * @param status its status, parsed
-     * @param ending whether the object will soon be gone
+     * @param ending whether the containers of a deleted pod are being stopped, so that its last status follows soon
      */
     Decision decide(StoredObject object, JsonNode status, ObjectNode desired, boolean ending, Instant now) {
         measureStart(status, desired, now);

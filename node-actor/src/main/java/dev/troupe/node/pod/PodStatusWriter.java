@@ -31,7 +31,7 @@ final class PodStatusWriter {
         this.stops = stops;
     }
 
-    /** @param ending whether the object will soon be gone */
+    /** @param ending whether the containers of a deleted pod are being stopped, so that its last status follows soon */
     void writeIfChanged(ObjectNode status, boolean ending, Instant now) {
         StoredObject object = api.object();
         if (object == null) {

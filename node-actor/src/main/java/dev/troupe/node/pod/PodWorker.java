@@ -262,7 +262,8 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
         AssignmentReports.addTo(
                 status, api.status(), pod, self.dependencies().steps().assignments());
         events.waits(pod, status);
-        statusWriter.writeIfChanged(status, goal instanceof DesiredPodState.End end && end.remove(), now);
+        boolean stopping = goal instanceof DesiredPodState.End end && end.remove() && seen.anyRunning();
+        statusWriter.writeIfChanged(status, stopping, now);
     }
 
     private Behavior<Command> stopIfFinished(ObservedPodState seen) {

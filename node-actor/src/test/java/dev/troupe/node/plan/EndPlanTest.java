@@ -74,12 +74,18 @@ class EndPlanTest {
                 .containsExactly(new PodAction.StopSandbox("sandbox-0"), new PodAction.UnmountVolumes());
         scene.stoppedSandboxes.add("sandbox-0");
         scene.volumes = PodWorkerState.VolumeState.GONE;
+        assertThat(scene.steps()).as("until the API has the exit code").isEmpty();
+        scene.status(scene.status().toString());
         assertThat(scene.steps()).containsExactly(new PodAction.RemoveSandbox("sandbox-0"), new PodAction.CleanUp());
         scene.cleaned = true;
         assertThat(scene.steps()).containsExactly(new PodAction.RemoveSandbox("sandbox-0"));
         scene.sandboxes.clear();
         scene.instances.clear();
         assertThat(scene.steps()).containsExactly(new PodAction.DeleteObject());
+        assertThat(scene.status()
+                        .at("/containerStatuses/0/state/terminated/exitCode")
+                        .asInt())
+                .isEqualTo(143);
     }
 
     @Test
