@@ -120,6 +120,7 @@ public final class AdmissionChain implements ObjectClient {
         steps.addAll(List.of(
                 new NamespaceLifecycle(entities, feed, kinds),
                 new ServiceCidrAdmission(feed),
+                new ClusterNetworkAdmission(feed, written),
                 new ServiceAccountAdmission(entities, feed, written),
                 new PriorityClasses(feed),
                 new PriorityAdmission(feed),

@@ -1,5 +1,6 @@
 package dev.troupe.cli;
 
+import dev.troupe.cli.command.NetworkCommand;
 import dev.troupe.api.Failures;
 import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
@@ -81,6 +82,7 @@ public sealed class Main implements Runnable {
                 KubeCommand.class,
                 ImageCommand.class,
                 VolumeCommand.class,
+                NetworkCommand.class,
                 RebalanceCommand.class,
                 NodeCommand.class,
                 ChaosCommand.class,

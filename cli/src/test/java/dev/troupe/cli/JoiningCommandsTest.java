@@ -40,8 +40,10 @@ class JoiningCommandsTest {
     @CsvSource(delimiter = '|', textBlock = """
         init --cri-socket=crio.sock                  | the absolute path of a unix socket
         init --pod-network-cidr=10.17.0.0/25         | between /8 and /24
-        init --pod-network-cidr=pods                 | not an IPv4 range
-        init --service-cidr=10.96.0.0                | must be an IPv4 range
+        init --pod-network-cidr=pods                 | not a range in CIDR notation
+        init --service-cidr=10.96.0.0                | not a range in CIDR notation
+        init --service-cidr=10.96.0.0/30             | must be an IPv4 range, /8 to /29
+        init --pod-network-cidr=fd17::/56            | must have the same families
         init --service-cidr=10.17.128.0/17           | service network 10.17.128.0/17 overlap
         init --node-cidr-mask-size=29                | between /16 and /28
         init --vxlan-id=16777216                     | not a VNI

@@ -1,5 +1,6 @@
 package dev.troupe.server;
 
+import dev.troupe.server.settings.FollowedNetwork;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.addons.AddOns;
@@ -76,6 +77,7 @@ final class ControlNodeStart {
     /** The address of the API that the control nodes share; empty for none. */
     private final String sharedAddress;
 
+    private final FollowedNetwork network;
     private final NodeJoinSetup joining;
     private final BackupSettings backups;
     private final ControlCertificates certificates;
@@ -104,6 +106,7 @@ final class ControlNodeStart {
         this.node = NodeFolders.close(config);
         this.sharedAddress = config.getString("troupe.cluster.shared-address");
         ApiVirtualIp.clear(sharedAddress);
+        this.network = FollowedNetwork.open(config);
         this.joining = NodeJoinSetup.of(config, node);
         this.backups = BackupSettings.from(config);
         this.certificates = ControlCertificates.of(config, node, joining, database, clock);
@@ -126,12 +129,12 @@ final class ControlNodeStart {
         Future<Long> atEndpoint = shown.thenApplyAsync(
                 own -> SuccessorCheck.revisionAt(joining.settings().endpoint(), own.pki(), clock),
                 Thread::startVirtualThread);
-        Future<NodeRuntime> runtime = CompletableFuture.supplyAsync(() -> NodeRuntime.start(node, config));
+        Future<NodeRuntime> runtime = CompletableFuture.supplyAsync(() -> NodeRuntime.start(node, config, network));
         if (!Files.exists(node.pki().resolve("ca.key"))) {
             StartStep.await(shown); // Secrets are encrypted with the CA's key
         }
         ActorSystem<Void> system = startActorSystem();
-        ObjectLayer layer = ObjectLayer.start(system, config, node, users, clock);
+        ObjectLayer layer = ObjectLayer.start(system, config, node, network, users, clock);
         Succession succession = new Succession(
                 node.successorFile(), layer.feed()::head, () -> ControlNodeStop.giveWay(system, sharedAddress));
         succession.requireNone(StartStep.await(atEndpoint));

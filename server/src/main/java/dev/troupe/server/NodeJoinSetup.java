@@ -60,6 +60,7 @@ record NodeJoinSetup(
     NodeJoinService admission(Pki pki, ObjectLayer layer, Failover failover, InstantSource clock) {
         return new NodeJoinHandler(
                 settings,
+                layer.network(),
                 new NodeJoinHandler.Parts(
                         node.name(),
                         node.address(),

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.protocol.network.ClusterNetworkSource;
+import dev.troupe.server.settings.FollowedNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.admission.AdmissionSettings;
@@ -55,6 +57,7 @@ import org.slf4j.LoggerFactory;
 record ObjectLayer(
         Persistence persistence,
         Kinds kinds,
+        ClusterNetworkSource network,
         LocalNodeLease lease,
         EntityLease entityLease,
         AccessControl access,
@@ -75,13 +78,14 @@ record ObjectLayer(
      *
      * @param users the tokens that others than the cluster issue
      */
-    static ObjectLayer start(ActorSystem<?> system, Config config, NodeConfig node, Tokens users, InstantSource clock)
+    static ObjectLayer start(ActorSystem<?> system, Config config, NodeConfig node, FollowedNetwork network, Tokens users, InstantSource clock)
             throws IOException {
         LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         EntityLease entityLease = new EntityLease(lease);
         Persistence persistence = Persistence.get(system);
         ChangeFeed feed = persistence.feed();
         LOG.info("journal loaded up to revision {}", feed.head());
+        network.follow(feed);
         Kinds kinds = CustomKinds.with(feed);
         // Controllers run beside entities and write through them, so they get their context afterwards.
         CompletableFuture<Controller.Context> context = new CompletableFuture<>();
@@ -120,6 +124,7 @@ record ObjectLayer(
         return new ObjectLayer(
                 persistence,
                 kinds,
+                network,
                 lease,
                 entityLease,
                 access,

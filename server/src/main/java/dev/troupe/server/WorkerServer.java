@@ -1,5 +1,6 @@
 package dev.troupe.server;
 
+import dev.troupe.server.settings.FollowedNetwork;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.cluster.membership.NodeTlsContext;
@@ -83,7 +84,9 @@ public final class WorkerServer {
         ControlPlaneClient control = ControlPlaneClient.connect(node.name(), servers, tls);
         RemoteFeed feed = control.feed();
 
-        NodeRuntime nodeRuntime = NodeRuntime.start(node, config);
+        FollowedNetwork network = FollowedNetwork.open(config);
+        network.follow(feed);
+        NodeRuntime nodeRuntime = NodeRuntime.start(node, config, network);
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "troupe",

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.gateway;
 
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -47,9 +48,9 @@ final class NodeFeedStream {
             Resources.INGRESS_CLASSES,
             Resources.INGRESSES);
 
-    /** The node's own port must refuse revoked certificates too, its pods need tokens with a valid signature, and it follows rotations of the CA. */
+    /** The node's own port must refuse revoked certificates too, its pods need tokens with a valid signature, and it follows rotations of the CA and changes of the network. */
     private static final List<ResourceKey> FOR_ALL =
-            List.of(RevocationList.KEY, PublishedTokenKeys.KEY, CaRotationKeys.CONFIG_MAP);
+            List.of(RevocationList.KEY, PublishedTokenKeys.KEY, CaRotationKeys.CONFIG_MAP, ClusterNetwork.CONFIG_MAP);
 
     /**
      * The number of subscriptions: these resources, namespaces, other nodes' pods, its own pods and slices, and nodes. The initial

@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.backup.Archive;
@@ -9,7 +10,7 @@ import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.join.ServerAddress;
 import dev.troupe.cli.join.TimeToLive;
-import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.JoinRequest;
@@ -41,6 +42,7 @@ public final class InitCommand implements Callable<Integer> {
     private static final List<String> OF_THE_CLUSTER = List.of(
             "--pod-network-cidr",
             "--node-cidr-mask-size",
+            "--node-cidr-mask-size-ipv6",
             "--vxlan-id",
             "--vxlan-port",
             "--service-cidr",
@@ -54,7 +56,8 @@ public final class InitCommand implements Callable<Integer> {
             names = "--pod-network-cidr",
             paramLabel = "CIDR",
             defaultValue = "10.17.0.0/16",
-            description = "The address range of pods; each node gets a part of it (default: ${DEFAULT-VALUE}).")
+            description = "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
+ + " (default: ${DEFAULT-VALUE}).")
     private String podCidr = "10.17.0.0/16";
 
     @Option(
@@ -63,6 +66,13 @@ public final class InitCommand implements Callable<Integer> {
             defaultValue = "24",
             description = "The prefix length of each node's part, from 16 to 28 (default: ${DEFAULT-VALUE}).")
     private int nodePrefix;
+
+    @Option(
+            names = "--node-cidr-mask-size-ipv6",
+            paramLabel = "BITS",
+            defaultValue = "64",
+            description = "The same for IPv6, from 48 to 124 (default: ${DEFAULT-VALUE}).")
+    private int nodePrefixV6;
 
     @Option(
             names = "--vxlan-id",
@@ -82,7 +92,7 @@ public final class InitCommand implements Callable<Integer> {
             names = {"--service-cidr", "--services-cidr"},
             paramLabel = "CIDR",
             defaultValue = "10.96.0.0/12",
-            description = "The address range of Services (default: ${DEFAULT-VALUE}).")
+            description = "The address range of Services, or one of each family (default: ${DEFAULT-VALUE}).")
     private String serviceCidr = "10.96.0.0/12";
 
     @Option(
@@ -229,8 +239,7 @@ public final class InitCommand implements Callable<Integer> {
         Path passwordFile = databasePasswordFile;
         return new Initialization.Options(
                 machine.machine(roles),
-                network.podRange(),
-                network.serviceCidr(),
+                network.ranges(),
                 network.overlay(),
                 Optional.of(network.endpoint()).filter(text -> !text.isEmpty()).map(ServerAddress::parse),
                 network.announced(),
@@ -247,12 +256,8 @@ public final class InitCommand implements Callable<Integer> {
 
     private JoiningSettings newNetwork() {
         Vtep.requireNumbers(vxlanId, vxlanPort);
-        if (!serviceCidr.matches("\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}/([89]|1\\d|2\\d)")) {
-            throw new IllegalArgumentException("--service-cidr " + serviceCidr + ": must be an IPv4 range, /8 to /29");
-        }
         return new JoiningSettings(
-                ClusterCidr.parse(podCidr, nodePrefix),
-                serviceCidr,
+                ClusterNetwork.of(podCidr, serviceCidr, nodePrefix, nodePrefixV6).checked(),
                 endpoint == null ? "" : ServerAddress.parse(endpoint).toString(),
                 announceEndpoint,
                 List.of(),

@@ -1,5 +1,9 @@
 package dev.troupe.cli.command;
 
+import java.util.stream.Stream;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.server.settings.FollowedNetwork;
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.cli.local.LocalDatabase;
 import dev.troupe.host.network.ProxyRules;
@@ -62,10 +66,12 @@ public final class NodeRunCommand implements Callable<Integer> {
 
     /** The addresses and names of pods and Services, in the format of {@code NO_PROXY}. */
     private static List<String> insideCluster(Config config) {
-        return List.of(
-                config.getString("troupe.joining.pod-cidr"),
-                config.getString("troupe.joining.service-cidr"),
-                ".svc",
-                ".svc." + config.getString("troupe.node.cluster-domain"));
+        ClusterNetwork network = FollowedNetwork.open(config).current();
+        return Stream.concat(
+                        Stream.of(network.pods(), network.services())
+                                .flatMap(ranges -> ranges.networks().stream())
+                                .map(IpNetwork::toString),
+                        Stream.of(".svc", ".svc." + config.getString("troupe.node.cluster-domain")))
+                .toList();
     }
 }

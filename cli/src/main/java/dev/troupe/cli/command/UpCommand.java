@@ -43,19 +43,20 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--pod-network-cidr",
             paramLabel = "CIDR",
-            description = "The address range of pods; each node gets a part of it (default: 10.17.0.0/16).")
+            description = "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
+ + " (default: 10.17.0.0/16).")
     private @Nullable String podCidr;
 
     @Option(
             names = "--node-cidr-mask-size",
             paramLabel = "BITS",
-            description = "The prefix length of each node's part, from 16 to 28 (default: 24).")
+            description = "The prefix length of each node's part of an IPv4 range, from 16 to 28 (default: 24).")
     private @Nullable Integer nodePrefix;
 
     @Option(
             names = {"--service-cidr", "--services-cidr"},
             paramLabel = "CIDR",
-            description = "The address range of Services (default: 10.96.0.0/12).")
+            description = "The address range of Services, or one of each family (default: 10.96.0.0/12).")
     private @Nullable String serviceCidr;
 
     @Option(

@@ -8,7 +8,7 @@ import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.local.LocalFork;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.OriginalNode;
-import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.network.ServiceCidrs;
 import dev.troupe.protocol.node.NodeKeys;

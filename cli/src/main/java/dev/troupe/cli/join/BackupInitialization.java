@@ -69,7 +69,7 @@ public final class BackupInitialization {
         int number = RestoredNumbers.of(
                 options.machine().name(),
                 BackupFiles.find(journal.file(), RestoredNumbers.KEY),
-                options.podRange(),
+                options.ranges().podRanges().getFirst(),
                 former.getString("troupe.machine.name"),
                 former.getString("troupe.machine.pod-subnet"));
         Initialization initialization = new Initialization(options, number, inherited(layout));

@@ -1,11 +1,12 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
-import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
@@ -54,8 +55,7 @@ public final class Initialization {
     /**
      * The options of {@code troupe init}.
      *
-     * @param podRange the addresses of all pods
-     * @param serviceCidr the range of cluster IPs
+     * @param ranges the addresses of pods and Services
      * @param overlay VNI and UDP port of the pod network
      * @param endpoint a name or address for the API that does not depend on a single control node
      * @param announced whether the control nodes announce the endpoint's address
@@ -66,8 +66,7 @@ public final class Initialization {
      */
     public record Options(
             NodeSettings.Machine machine,
-            ClusterCidr podRange,
-            String serviceCidr,
+            ClusterNetwork ranges,
             NodeCredentials.Overlay overlay,
             Optional<ServerAddress> endpoint,
             boolean announced,
@@ -80,7 +79,7 @@ public final class Initialization {
             if (!machine.control()) {
                 throw new IllegalArgumentException("the first node of a cluster must have the role control");
             }
-            MachineNetwork.ranges(podRange.toString(), serviceCidr, machine.address())
+            MachineNetwork.ranges(ranges.pods().toString(), ranges.services().toString(), machine.address())
                     .check();
             if (announced) {
                 checkAnnounced(machine, endpoint.orElse(null));
@@ -114,14 +113,11 @@ public final class Initialization {
     NodeSettings settings() {
         List<String> names = new ArrayList<>(options.certificateNames());
         options.endpoint().map(ServerAddress::host).ifPresent(names::add);
-        names.add(IpNetwork.parse(options.serviceCidr()).address(1).toString()); // of the Service kubernetes
+        names.add(options.ranges().services().primary().address(1).toString()); // of the Service kubernetes
         return new NodeSettings(
                 options.machine(),
-                options.podRange().subnet(number).toString(),
-                new NodeCredentials.Network(
-                        options.podRange().toString(),
-                        options.podRange().nodePrefix(),
-                        options.serviceCidr(),
+                options.ranges().podRanges().getFirst().subnet(number).toString(),
+                NodeCredentials.Network.of(options.ranges(),
                         options.overlay(),
                         options.endpoint().map(ServerAddress::toString).orElse(""),
                         options.announced(),

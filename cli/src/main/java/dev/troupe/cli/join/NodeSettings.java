@@ -174,6 +174,12 @@ public record NodeSettings(
         settings.put("troupe.joining.pod-cidr", network.podCidr());
         settings.put("troupe.joining.node-cidr-mask-size", network.nodePrefix());
         settings.put("troupe.joining.service-cidr", network.serviceCidr());
+        if (network.nodePrefixV6() != 0) {
+            settings.put("troupe.joining.node-cidr-mask-size-ipv6", network.nodePrefixV6());
+        }
+        if (!network.encryption().isEmpty()) {
+            settings.put("troupe.joining.encryption", network.encryption());
+        }
         settings.put("troupe.overlay.vni", network.overlay().vni());
         settings.put("troupe.overlay.port", network.overlay().udpPort());
         settings.put("troupe.joining.endpoint", network.endpoint());

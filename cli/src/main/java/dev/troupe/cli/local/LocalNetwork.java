@@ -1,7 +1,10 @@
 package dev.troupe.cli.local;
 
+import java.util.Comparator;
+import java.util.Collections;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.cluster.join.ClusterCidr;
+import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import dev.troupe.vxlan.plan.NetworkRanges;
 import java.util.Optional;
@@ -9,9 +12,9 @@ import java.util.Optional;
 /**
  * The networks of a local cluster's pods and Services.
  *
- * @param podCidr the range of all nodes' pods
- * @param nodePrefix the prefix length of each node's subnet
- * @param serviceCidr the range of cluster IPs
+ * @param podCidr the ranges of all nodes' pods
+ * @param nodePrefix the prefix length of each node's IPv4 subnet
+ * @param serviceCidr the ranges of cluster IPs
  * @param vtep what forwards packets between nodes: {@code kernel}, {@code user} or {@code auto}
  */
 public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep) {
@@ -26,7 +29,11 @@ public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, S
 
     /** The subnet of the node with this number, from 1, in CIDR notation; the first subnet is not used. */
     String podSubnet(int number) {
-        return ClusterCidr.parse(podCidr, nodePrefix).subnet(number + 1).toString();
+        return ranges().podRanges().getFirst().subnet(number + 1).toString();
+    }
+
+    private ClusterNetwork ranges() {
+        return ClusterNetwork.of(podCidr, serviceCidr, nodePrefix, ClusterCidr.USUAL_NODE_PREFIX_V6);
     }
 
     /**
@@ -37,15 +44,14 @@ public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, S
      */
     void check(String underlay, int nodes) {
         VtepChoice.parse(vtep);
-        ClusterCidr range = ClusterCidr.parse(podCidr, nodePrefix);
+        ClusterNetwork ranges = ranges().checked();
+ ClusterCidr range = Collections.min(ranges.podRanges(), Comparator.comparingInt(ClusterCidr::nodes));
         new NetworkRanges(
-                        IpNetwork.parseV4(podCidr),
-                        IpNetwork.parseV4(serviceCidr),
-                        Optional.of(IpNetwork.parseV4(underlay)))
+                        ranges.pods(), ranges.services(), Optional.of(IpNetwork.parse(underlay)))
                 .check();
         if (range.nodes() <= nodes) {
-            throw new IllegalArgumentException("the pod network " + podCidr + " has no subnet for the last of " + nodes
-                    + " nodes: it has " + range.nodes() + " of /" + nodePrefix + ", of which the first is not used");
+            throw new IllegalArgumentException("the pod network " + range + " has no subnet for the last of " + nodes
+                    + " nodes: it has " + range.nodes() + " of /" + range.nodePrefix() + ", of which the first is not used");
         }
     }
 

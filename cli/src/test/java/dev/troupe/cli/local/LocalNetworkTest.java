@@ -44,7 +44,8 @@ class LocalNetworkTest {
         10.17.0.0/22  | 24 | 10.96.0.0/12  | auto | no subnet for the last of 4 nodes
         10.17.0.0/16  | 30 | 10.96.0.0/12  | auto | between /16 and /28
         10.17.0.1/16  | 24 | 10.96.0.0/12  | auto | bits set beyond its prefix
-        10.17.0.0/16  | 24 | services      | auto | not an IPv4 range
+        10.17.0.0/16  | 24 | services      | auto | not a range in CIDR notation
+        10.17.0.0/16,fd17::/62 | 24 | 10.96.0.0/12,fd96::/108 | auto | fd17::/62 has no subnet for the last
         10.17.0.0/16  | 24 | 10.96.0.0/12  | none | use one of kernel, user, auto
         """)
     void refuses(String pods, int nodePrefix, String services, String vtep, String why) {

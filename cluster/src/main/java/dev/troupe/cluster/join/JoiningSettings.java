@@ -1,5 +1,7 @@
 package dev.troupe.cluster.join;
 
+import java.util.stream.Collectors;
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.protocol.join.NodeCredentials;
@@ -17,8 +19,7 @@ import java.util.Optional;
  * @param firstTokens a file with tokens to create in the cluster
  */
 public record JoiningSettings(
-        ClusterCidr podRange,
-        String serviceCidr,
+        ClusterNetwork ranges,
         String endpoint,
         boolean announced,
         List<String> certificateNames,
@@ -36,14 +37,20 @@ public record JoiningSettings(
         Config config = root.getConfig("troupe.joining");
         String tokens = config.getString("first-tokens");
         return new JoiningSettings(
-                ClusterCidr.parse(config.getString("pod-cidr"), config.getInt("node-cidr-mask-size")),
-                config.getString("service-cidr"),
+                ranges(root),
                 config.getString("endpoint"),
                 config.getBoolean("announced"),
                 config.getStringList("certificate-names"),
                 config.getStringList("worker-domains"),
                 new NodeCredentials.Overlay(root.getInt("troupe.overlay.vni"), root.getInt("troupe.overlay.port")),
                 tokens.isEmpty() ? Optional.empty() : Optional.of(Path.of(tokens)));
+    }
+
+    /** The network of the settings alone, without later changes. */
+    public static ClusterNetwork ranges(Config root) {
+        Config config = root.getConfig("troupe.joining");
+        return ClusterNetwork.read(
+                ClusterNetwork.KEYS.stream().collect(Collectors.toMap(key -> key, config::getString)));
     }
 
     /**
@@ -57,11 +64,9 @@ public record JoiningSettings(
     }
 
     /** The settings for a joining machine. */
-    NodeCredentials.Network network() {
-        return new NodeCredentials.Network(
-                podRange.toString(),
-                podRange.nodePrefix(),
-                serviceCidr,
+    NodeCredentials.Network network(ClusterNetwork current) {
+        return NodeCredentials.Network.of(
+                current,
                 overlay,
                 endpoint,
                 announced,

@@ -1,5 +1,7 @@
 package dev.troupe.cluster.join;
 
+import dev.troupe.protocol.network.ClusterNetworkSource;
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -32,7 +34,7 @@ final class NodeIpamAllocator {
 
     private final ObjectClient objects;
     private final InstantSource clock;
-    private final ClusterCidr range;
+    private final ClusterNetworkSource network;
     private final String ownName;
     private final int ownNumber;
 
@@ -40,10 +42,10 @@ final class NodeIpamAllocator {
      * @param ownName of this JVM's node; the cluster's first node has no other record of its number
      * @param ownNumber its number
      */
-    NodeIpamAllocator(ObjectClient objects, InstantSource clock, ClusterCidr range, String ownName, int ownNumber) {
+    NodeIpamAllocator(ObjectClient objects, InstantSource clock, ClusterNetworkSource network, String ownName, int ownNumber) {
         this.objects = objects;
         this.clock = clock;
-        this.range = range;
+        this.network = network;
         this.ownName = ownName;
         this.ownNumber = ownNumber;
     }
@@ -63,11 +65,12 @@ final class NodeIpamAllocator {
             if (existing.isPresent() && kept.isPresent()) {
                 return existing.getAsInt();
             }
+            ClusterNetwork range = network.current();
             int number = numbers.free(range.nodes())
                     .orElseThrow(() -> new ApiException(
                             CONFLICT,
                             "Conflict",
-                            "no part of the pod network " + range + " is left: all " + range.nodes()
+                            "no part of the pod network " + range.pods() + " is left: all " + range.nodes()
                                     + " are in use. Remove the names of deleted nodes from the ConfigMap "
                                     + KEY.namespace() + "/" + KEY.name(),
                             "",

@@ -1,5 +1,7 @@
 package dev.troupe.cluster.join;
 
+import dev.troupe.protocol.network.ClusterNetworkSource;
+import dev.troupe.protocol.network.ClusterCidr;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -49,6 +51,7 @@ public final class NodeJoinHandler implements NodeJoinService {
     private static final int CONFLICT = 409;
 
     private final JoiningSettings settings;
+    private final ClusterNetworkSource network;
     private final Parts parts;
     private final NodeIpamAllocator numbers;
     private final ReservedNames reserved;
@@ -75,20 +78,22 @@ public final class NodeJoinHandler implements NodeJoinService {
             EventRecorder events,
             InstantSource clock) {}
 
-    public NodeJoinHandler(JoiningSettings settings, Parts parts) {
+    public NodeJoinHandler(JoiningSettings settings, ClusterNetworkSource network, Parts parts) {
+        ClusterCidr primary = network.current().podRanges().getFirst();
         this.settings = settings;
+        this.network = network;
         this.parts = parts;
         this.numbers = new NodeIpamAllocator(
                 parts.objects(),
                 parts.clock(),
-                settings.podRange(),
+                network,
                 parts.name(),
-                settings.podRange().number(parts.podSubnet()));
+                primary.number(parts.podSubnet()));
         Set<String> api = new HashSet<>(settings.certificateNames());
         api.addAll(parts.apiNames());
         this.reserved = new ReservedNames(
                 api,
-                IpNetwork.parseV4(settings.serviceCidr()),
+                network.current().services().primary(),
                 InetAddress.ofLiteral(parts.address()).isLoopbackAddress());
     }
 
@@ -119,8 +124,8 @@ public final class NodeJoinHandler implements NodeJoinService {
                         request.control() ? NodeIdentity.Role.CONTROL : NodeIdentity.Role.WORKER,
                         parts.clock().instant())),
                 number,
-                settings.podRange().subnet(number).toString(),
-                settings.network(),
+                network.current().podRanges().getFirst().subnet(number).toString(),
+                settings.network(network.current()),
                 request.control() ? parts.control().get() : null);
     }
 
@@ -155,7 +160,9 @@ public final class NodeJoinHandler implements NodeJoinService {
 
     @Override
     public boolean mayHavePods(String node, IpNetwork addresses) {
-        OptionalInt part = settings.podRange().numberOf(addresses);
+        OptionalInt part = network.current().podRanges().stream()
+                .flatMapToInt(range -> range.numberOf(addresses).stream())
+                .findFirst();
         if (part.isEmpty()) {
             return false;
         }
@@ -168,7 +175,8 @@ public final class NodeJoinHandler implements NodeJoinService {
                 && parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
                         .filter(other -> !other.key().name().equals(node))
                         .flatMap(other -> IpNetwork.read(other.asNode().spec().podCIDR()).stream())
-                        .noneMatch(addresses::overlaps);
+                        .map(network.current().podRanges().getFirst()::numberOf)
+                        .noneMatch(part::equals);
     }
 
     private static void checkForm(JoinRequest request) {
@@ -259,7 +267,7 @@ public final class NodeJoinHandler implements NodeJoinService {
             if (taken.contains(address)) {
                 throw ApiException.conflict(key, "the address " + address + " belongs to another node");
             }
-            if (address.equals(settings.network().announcedAddress())) {
+            if (address.equals(settings.network(network.current()).announcedAddress())) {
                 throw ApiException.conflict(key, "the address " + address + " is announced by the control nodes");
             }
         }

@@ -1,5 +1,9 @@
 package dev.troupe.cluster.join;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.troupe.protocol.network.ClusterNetworkSource;
+import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -47,17 +51,18 @@ class NodeJoinHandlerTest {
     private final NodeJoinHandler nodes = nodes("10.17.0.0/16", URL);
 
     private NodeJoinHandler nodes(String podCidr, String database) {
-        ClusterCidr range = ClusterCidr.parse(podCidr, 24);
+        ClusterNetwork network = ClusterNetwork.of(podCidr, podCidr.contains(",") ? "10.96.0.0/12,fd96::/108" : "10.96.0.0/12");
+        ClusterCidr range = network.podRanges().getFirst();
         return new NodeJoinHandler(
                 new JoiningSettings(
-                        range,
-                        "10.96.0.0/12",
+                        network,
                         "api:6443",
                         false,
                         List.of("192.0.2.100"),
                         List.of("nodes.example.com"),
                         new NodeCredentials.Overlay(7, 8472),
                         Optional.empty()),
+                ClusterNetworkSource.fixed(network),
                 new NodeJoinHandler.Parts(
                         "k01",
                         "192.0.2.1",
@@ -127,6 +132,18 @@ class NodeJoinHandlerTest {
         return nodes.admit(
                 new JoinRequest("k02", List.of("worker"), List.of(address), request, shown.certificatePem()),
                 WORKER_TOKEN);
+    }
+
+    @Test
+    void aNodeHasTheSamePlaceInTheRangesOfBothFamilies() {
+        NodeJoinHandler both = nodes("10.17.0.0/16,fd17::/63", URL);
+        NodeCredentials given = both.admit(request("k02", "192.0.2.2", "worker"), WORKER_TOKEN);
+        assertThat(given.podSubnet()).isEqualTo("10.17.1.0/24");
+        assertThat(given.network().podCidr()).isEqualTo("10.17.0.0/16,fd17::/63");
+        assertThat(both.mayHavePods("k02", IpNetwork.parse("fd17:0:0:1::/64"))).isTrue();
+        assertThat(both.mayHavePods("k02", IpNetwork.parse("fd17::/64"))).isFalse();
+        assertThatThrownBy(() -> both.admit(request("k03", "192.0.2.3", "worker"), WORKER_TOKEN))
+                .hasMessageContaining("all 2 are in use");
     }
 
     @Test

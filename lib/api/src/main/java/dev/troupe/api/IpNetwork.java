@@ -97,15 +97,16 @@ public record IpNetwork(IpAddress base, int prefixLength) {
     }
 
     /**
-     * The address with this offset from the lowest one, in an IPv4 network.
+     * The address with this offset from the lowest one.
      *
      * @throws IllegalArgumentException if it is outside the network
      */
     public IpAddress address(long offset) {
-        if (offset < 0 || offset >= size()) {
+        int free = base.bits() - prefixLength;
+        if (offset < 0 || (free < Long.SIZE && offset >>> free != 0)) {
             throw new IllegalArgumentException(this + " has no address number " + offset);
         }
-        return IpAddress.v4(base.low() + offset);
+        return new IpAddress(base.isV4(), base.high(), base.low() | offset);
     }
 
     @Override

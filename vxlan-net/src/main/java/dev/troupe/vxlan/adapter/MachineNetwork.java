@@ -1,5 +1,6 @@
 package dev.troupe.vxlan.adapter;
 
+import dev.troupe.api.IpRanges;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.vxlan.plan.NetworkRanges;
@@ -14,25 +15,26 @@ import java.util.Optional;
 /** The network between this machine and other nodes: the underlay of the pod network. */
 public final class MachineNetwork {
     private static final int LARGEST_PREFIX = 8;
+    private static final int LARGEST_PREFIX_V6 = 48;
 
     private MachineNetwork() {}
 
     /**
      * The address ranges of the cluster of this machine.
      *
-     * @param pods the range of all pods, in CIDR notation
-     * @param services the range of cluster IPs, in CIDR notation
+     * @param pods the ranges of all pods, as {@link IpRanges#parse} reads them
+     * @param services those of cluster IPs
      * @param address of this machine for other nodes; the network is left out if no device has this address
      * @throws IllegalArgumentException if one is no range
      */
     public static NetworkRanges ranges(String pods, String services, String address) {
-        return new NetworkRanges(IpNetwork.parseV4(pods), IpNetwork.parseV4(services), subnet(address));
+        return new NetworkRanges(IpRanges.parse(pods), IpRanges.parse(services), subnet(address));
     }
 
     private static Optional<IpNetwork> subnet(String address) {
         return device(address)
                 .flatMap(device -> device.getInterfaceAddresses().stream()
-                        .filter(own -> own.getAddress().getHostAddress().equals(address))
+                        .filter(own -> IpAddress.of(own.getAddress()).equals(IpAddress.parse(address)))
                         .map(InterfaceAddress::getNetworkPrefixLength)
                         .map(prefix -> around(address, prefix))
                         .findFirst());
@@ -40,8 +42,9 @@ public final class MachineNetwork {
 
     /** If a device has a prefix for all addresses, only a small network around its address counts. */
     private static IpNetwork around(String address, int prefix) {
-        int bits = Math.max(prefix, LARGEST_PREFIX);
-        return new IpNetwork(IpAddress.parseV4(address).masked(bits), bits);
+        IpAddress own = IpAddress.parse(address);
+        int bits = Math.max(prefix, own.isV4() ? LARGEST_PREFIX : LARGEST_PREFIX_V6);
+        return new IpNetwork(own.masked(bits), bits);
     }
 
     /**

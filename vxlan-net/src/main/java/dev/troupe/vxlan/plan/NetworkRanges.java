@@ -1,5 +1,6 @@
 package dev.troupe.vxlan.plan;
 
+import dev.troupe.api.IpRanges;
 import dev.troupe.api.IpNetwork;
 import java.util.Optional;
 
@@ -10,15 +11,19 @@ import java.util.Optional;
  * @param services the cluster IPs
  * @param underlay the network between the nodes; empty if it is unknown
  */
-public record NetworkRanges(IpNetwork pods, IpNetwork services, Optional<IpNetwork> underlay) {
+public record NetworkRanges(IpRanges pods, IpRanges services, Optional<IpNetwork> underlay) {
 
     /** @throws IllegalArgumentException if two overlap, with their names */
     public void check() {
-        require("pod network", pods, "service network", services);
+        services.networks().forEach(range -> require("pod network", pods, "service network", range));
         underlay.ifPresent(nodes -> {
             require("pod network", pods, "network of the nodes", nodes);
             require("service network", services, "network of the nodes", nodes);
         });
+    }
+
+    private static void require(String oneName, IpRanges ranges, String otherName, IpNetwork other) {
+        ranges.networks().forEach(one -> require(oneName, one, otherName, other));
     }
 
     private static void require(String oneName, IpNetwork one, String otherName, IpNetwork other) {

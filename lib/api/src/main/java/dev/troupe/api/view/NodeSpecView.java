@@ -18,6 +18,12 @@ public final class NodeSpecView {
         return Json.text(tree, "podCIDR");
     }
 
+    /** One subnet, or one of each family; the first is {@link #podCIDR}. */
+    public List<String> podCIDRs() {
+        List<String> all = ViewFields.list(tree.path("podCIDRs"), JsonNode::asText);
+        return all.isEmpty() && !podCIDR().isEmpty() ? List.of(podCIDR()) : all;
+    }
+
     public boolean unschedulable() {
         return tree.path("unschedulable").asBoolean();
     }

@@ -1,5 +1,7 @@
 package dev.troupe.protocol.join;
 
+import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificate PEM; for the user {@code system:node:NAME}
  * @param number the node's index in the pod network, from 1; permanent for each name
- * @param podSubnet the addresses of its pods, a part of {@code network.podCidr}
+ * @param podSubnet the addresses of its pods, a part of the first range in {@code network.podCidr}
  * @param network the settings that all nodes share
  * @param control only for control nodes, else null
  */
@@ -27,14 +29,16 @@ public record NodeCredentials(
     /**
      * The cluster's networks.
      *
-     * @param podCidr the range that contains the nodes' pod subnets
-     * @param nodePrefix the length in bits of the network part of each node's subnet
-     * @param serviceCidr the range of cluster IPs
+     * @param podCidr the ranges that contain the nodes' pod subnets, separated by a comma
+     * @param nodePrefix the length in bits of the network part of each node's IPv4 subnet
+     * @param serviceCidr the ranges of cluster IPs
      * @param overlay the encapsulation of frames between nodes
      * @param endpoint {@code host:port} of the API, available while any control node runs; empty for none
      * @param announced whether {@code endpoint} is an address in the nodes' network that one control node at a time
      *     announces
      * @param certificateNames further names and addresses in the API's certificate
+     * @param nodePrefixV6 as {@code nodePrefix}, for IPv6; 0 for the usual one
+     * @param encryption see {@link ClusterNetwork.Encryption}; empty for none
      */
     public record Network(
             String podCidr,
@@ -43,9 +47,43 @@ public record NodeCredentials(
             Overlay overlay,
             String endpoint,
             boolean announced,
-            List<String> certificateNames) {
+            List<String> certificateNames,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int nodePrefixV6,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String encryption) {
         public Network {
             certificateNames = List.copyOf(certificateNames);
+            encryption = Objects.requireNonNullElse(encryption, "");
+        }
+
+        /** What is usual is left out, so that a cluster of IPv4 alone tells the same as in older releases. */
+        public static Network of(
+                ClusterNetwork ranges,
+                Overlay overlay,
+                String endpoint,
+                boolean announced,
+                List<String> certificateNames) {
+            return new Network(
+                    ranges.pods().toString(),
+                    ranges.nodePrefixV4(),
+                    ranges.services().toString(),
+                    overlay,
+                    endpoint,
+                    announced,
+                    certificateNames,
+                    ranges.nodePrefixV6() == ClusterCidr.USUAL_NODE_PREFIX_V6 ? 0 : ranges.nodePrefixV6(),
+                    ranges.encryption() == ClusterNetwork.Encryption.NONE ? "" : ranges.encryption().text());
+        }
+
+        /** A network without encryption, whose nodes have IPv6 subnets of the usual size. */
+        public Network(
+                String podCidr,
+                int nodePrefix,
+                String serviceCidr,
+                Overlay overlay,
+                String endpoint,
+                boolean announced,
+                List<String> certificateNames) {
+            this(podCidr, nodePrefix, serviceCidr, overlay, endpoint, announced, certificateNames, 0, "");
         }
 
         /** The address that control nodes announce; empty if they announce none. */

@@ -1,4 +1,4 @@
-package dev.troupe.cluster.join;
+package dev.troupe.protocol.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -42,6 +42,18 @@ class ClusterCidrTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterCidr.parse("10.17.0.0/24", 20))
                 .withMessageContaining("each node takes a /20");
+    }
+
+    @Test
+    void ipv6IsDividedInBothHalvesOfAnAddress() {
+        ClusterCidr usual = ClusterCidr.parse("fd17::/56", 64);
+        assertThat(usual.nodes()).isEqualTo(256);
+        assertThat(usual.subnet(256)).hasToString("fd17:0:0:ff::/64");
+        assertThat(usual.number("fd17:0:0:7::/64")).isEqualTo(8);
+        assertThat(ClusterCidr.parse("fd17::/62", 66).subnet(6)).hasToString("fd17:0:0:1:4000::/66");
+        assertThat(ClusterCidr.parse("fd17::/64", 112).subnet(3)).hasToString("fd17::2:0/112");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClusterCidr.parse("fd17::/64", 112).number("fd17::1:0:0:0/112"));
     }
 
     @ParameterizedTest

@@ -1,0 +1,97 @@
+package dev.troupe.vxlan.adapter;
+
+import dev.troupe.api.IpFamily;
+import dev.troupe.host.file.KernelFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The kernel's settings with which this network namespace routes the packets of pods. Blocking. */
+public final class HostFamilies {
+    private static final Logger LOG = LoggerFactory.getLogger(HostFamilies.class);
+
+    private final Path settings;
+
+    public HostFamilies() {
+        this(Path.of("/proc/sys/net"));
+    }
+
+    HostFamilies(Path settings) {
+        this.settings = settings;
+    }
+
+    /** @throws IOException if the host lacks the family, with the remedy */
+    public void require(IpFamily family) throws IOException {
+        if (family == IpFamily.V4) {
+            return;
+        }
+        Path disabled = settings.resolve("ipv6/conf/default/disable_ipv6");
+        if (!Files.exists(disabled)) {
+            throw new IOException("the kernel has no IPv6; remove ipv6.disable=1 from its command line");
+        }
+        if (!value(disabled).equals("0")) {
+            throw new IOException("IPv6 is switched off on this host; set net.ipv6.conf.all.disable_ipv6 and"
+                    + " net.ipv6.conf.default.disable_ipv6 to 0");
+        }
+    }
+
+    /**
+     * Enables forwarding. Idempotent.
+     *
+     * @throws IOException if the host lacks the family, or refuses
+     */
+    public void forward(IpFamily family) throws IOException {
+        require(family);
+        if (family == IpFamily.V4) {
+            set(settings.resolve("ipv4/ip_forward"), "1");
+            return;
+        }
+        Path forwarding = settings.resolve("ipv6/conf/all/forwarding");
+        if (!value(forwarding).equals("1")) {
+            keepRouterAdvertisements();
+            KernelFiles.write(forwarding, "1");
+        }
+    }
+
+    /**
+     * A host that forwards drops the routes of advertisements at once, and ignores further ones, except on devices with
+     * {@code accept_ra} 2. The pods' own devices must never accept any, and so the default for new devices stays.
+     */
+    private void keepRouterAdvertisements() throws IOException {
+        List<Path> devices;
+        try (Stream<Path> all = Files.list(settings.resolve("ipv6/conf"))) {
+            devices = all.filter(device -> isOfHost(device.getFileName().toString()))
+                    .toList();
+        }
+        for (Path device : devices) {
+            try {
+                if (value(device.resolve("accept_ra")).equals("1")
+                        && value(device.resolve("forwarding")).equals("0")) {
+                    KernelFiles.write(device.resolve("accept_ra"), "2");
+                }
+            } catch (NoSuchFileException gone) {
+                LOG.debug("{} was deleted meanwhile", device);
+            }
+        }
+    }
+
+    private static boolean isOfHost(String device) {
+        return !device.matches("all|default|lo|pods0|veth[0-9a-f]{8}|troupe\\..*");
+    }
+
+    /** Writes only differences: /proc/sys may be read-only where it is already set. */
+    private static void set(Path setting, String value) throws IOException {
+        if (!value(setting).equals(value)) {
+            KernelFiles.write(setting, value);
+        }
+    }
+
+    private static String value(Path setting) throws IOException {
+        return Files.readString(setting).strip();
+    }
+}
