@@ -1,6 +1,5 @@
 package dev.troupe.cli;
 
-import dev.troupe.cli.command.NetworkCommand;
 import dev.troupe.api.Failures;
 import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
@@ -26,6 +25,7 @@ import dev.troupe.cli.command.KeptCommand;
 import dev.troupe.cli.command.KubeCommand;
 import dev.troupe.cli.command.KubectlCommand;
 import dev.troupe.cli.command.LogLevelCommand;
+import dev.troupe.cli.command.NetworkCommand;
 import dev.troupe.cli.command.NodeCommand;
 import dev.troupe.cli.command.NodeRunCommand;
 import dev.troupe.cli.command.NodeShutdownCommand;

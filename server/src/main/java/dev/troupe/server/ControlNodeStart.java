@@ -1,6 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.server.settings.FollowedNetwork;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.addons.AddOns;
@@ -30,6 +29,7 @@ import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.time.BackOff;
+import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.service.adapter.LinkAnnouncer;
 import java.io.IOException;

@@ -16,6 +16,7 @@ import dev.troupe.node.adapter.UserRuntime;
 import dev.troupe.node.adapter.UserRuntimeImages;
 import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.node.plan.config.CgroupNames;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.volume.ImageMounts;
@@ -49,14 +50,16 @@ record NodeContainers(
     private static final String CGROUP_ROOT = "cgroup-root";
 
     /** Blocks. */
-    static NodeContainers start(NodeConfig node, Config config, Config agent) throws IOException {
+    static NodeContainers start(NodeConfig node, Config config, Config agent, ClusterNetworkSource ranges)
+            throws IOException {
         Optional<CriSettings> cri = CriSettings.from(config);
         UserRuntimeRecord.requireUnchanged(node.data(), cri.map(CriSettings::socket));
         SeLinuxHost.THIS.warning().ifPresent(LOG::warn);
-        return cri.isPresent() ? ofUser(node, config, agent, cri.get()) : own(node, config, agent);
+        return cri.isPresent() ? ofUser(node, config, agent, cri.get(), ranges) : own(node, config, agent, ranges);
     }
 
-    private static NodeContainers ofUser(NodeConfig node, Config config, Config given, CriSettings cri)
+    private static NodeContainers ofUser(
+            NodeConfig node, Config config, Config given, CriSettings cri, ClusterNetworkSource ranges)
             throws IOException {
         UserRuntime found = UserRuntime.ask(cri, true);
         LOG.info(
@@ -76,7 +79,7 @@ record NodeContainers(
                 found.cniConfig(),
                 NodeAgentSettings.of(agent).cgroupRoot());
         noted.write(node.data());
-        PodNetworking network = PodNetworking.install(node, config, found.cniConfig());
+        PodNetworking network = PodNetworking.install(node, config, ranges, found.cniConfig());
         UserRuntimeImages images = new UserRuntimeImages(noted, node.data().resolve("inbox"));
         NodeFolders.close(images.inbox());
         return new NodeContainers(
@@ -88,11 +91,12 @@ record NodeContainers(
                 Optional::empty);
     }
 
-    private static NodeContainers own(NodeConfig node, Config config, Config agent) throws IOException {
+    private static NodeContainers own(NodeConfig node, Config config, Config agent, ClusterNetworkSource ranges)
+            throws IOException {
         ContainerdSettings containerd = ContainerdSettings.ofThisHost(
                         node.data().resolve("containerd"))
                 .with(config.getConfig("troupe.containerd"));
-        PodNetworking network = PodNetworking.install(node, config, containerd.cniConfig());
+        PodNetworking network = PodNetworking.install(node, config, ranges, containerd.cniConfig());
         // Several nodes of a local cluster share this machine, and each has its own name.
         ContainerdProcess process = HostAddress.hostName().equals(node.name())
                 ? new ContainerdProcess(containerd)

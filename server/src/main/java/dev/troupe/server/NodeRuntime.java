@@ -31,7 +31,9 @@ import dev.troupe.node.userns.UserNamespaces;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.join.CaRotationKeys;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.EndpointDrain;
+import dev.troupe.protocol.network.NetworkChange;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeKeys;
@@ -74,6 +76,7 @@ final class NodeRuntime {
 
     private static final String SIZE_LIMIT = "annotations." + ConfigUtil.quoteString(SizeLimit.KEY);
 
+    private static final String NETWORK = "annotations." + ConfigUtil.quoteString(NetworkChange.ANNOTATION);
     private static final String FORK = "troupe.fork";
 
     private final NodeConfig node;
@@ -111,7 +114,7 @@ final class NodeRuntime {
     }
 
     /** Creates the pod network and starts the container runtime, or adopts the running one. Blocks. */
-    static NodeRuntime start(NodeConfig node, Config config) {
+    static NodeRuntime start(NodeConfig node, Config config, ClusterNetworkSource ranges) {
         Config agent = config.getConfig("troupe.node")
                 .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
                 .withValue(
@@ -120,6 +123,7 @@ final class NodeRuntime {
                 .withValue(
                         "annotations." + ConfigUtil.quoteString(CaRotationKeys.SUPPORT_ANNOTATION),
                         ConfigValueFactory.fromAnyRef("true"))
+                .withValue(NETWORK, ConfigValueFactory.fromAnyRef(NetworkChange.annotation(ranges.current())))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
         if (node.runtime().equals("simulated")) {
             NoImages none = new NoImages(node.data());
@@ -137,7 +141,7 @@ final class NodeRuntime {
                     Optional::empty);
         }
         try {
-            NodeContainers containers = NodeContainers.start(node, config, agent);
+            NodeContainers containers = NodeContainers.start(node, config, agent, ranges);
             CriRuntime runtime = containers.runtime();
             PodNetworking network = containers.network();
             // Also activates the packet rules, with the ports of pods that kept running.

@@ -1,7 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.protocol.network.ClusterNetworkSource;
-import dev.troupe.server.settings.FollowedNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.admission.AdmissionSettings;
@@ -20,6 +18,7 @@ import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.rbac.ComponentAuthorizer;
@@ -28,6 +27,7 @@ import dev.troupe.resource.custom.CustomKinds;
 import dev.troupe.resource.event.ObjectEventRecorder;
 import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaClient;
+import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.serviceaccount.TokenRequests;
@@ -78,7 +78,13 @@ record ObjectLayer(
      *
      * @param users the tokens that others than the cluster issue
      */
-    static ObjectLayer start(ActorSystem<?> system, Config config, NodeConfig node, FollowedNetwork network, Tokens users, InstantSource clock)
+    static ObjectLayer start(
+            ActorSystem<?> system,
+            Config config,
+            NodeConfig node,
+            FollowedNetwork network,
+            Tokens users,
+            InstantSource clock)
             throws IOException {
         LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         EntityLease entityLease = new EntityLease(lease);

@@ -1,6 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.server.settings.FollowedNetwork;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.cluster.membership.NodeTlsContext;
@@ -19,6 +18,7 @@ import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.resource.event.ObjectEventRecorder;
+import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package dev.troupe.apiserver.gateway;
 
-import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -13,6 +12,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.CaRotationKeys;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.StoredObject;

@@ -1,6 +1,5 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.backup.Archive;
@@ -10,11 +9,11 @@ import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.join.ServerAddress;
 import dev.troupe.cli.join.TimeToLive;
-import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,8 +55,9 @@ public final class InitCommand implements Callable<Integer> {
             names = "--pod-network-cidr",
             paramLabel = "CIDR",
             defaultValue = "10.17.0.0/16",
-            description = "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
- + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
+                            + " (default: ${DEFAULT-VALUE}).")
     private String podCidr = "10.17.0.0/16";
 
     @Option(
@@ -257,7 +257,8 @@ public final class InitCommand implements Callable<Integer> {
     private JoiningSettings newNetwork() {
         Vtep.requireNumbers(vxlanId, vxlanPort);
         return new JoiningSettings(
-                ClusterNetwork.of(podCidr, serviceCidr, nodePrefix, nodePrefixV6).checked(),
+                ClusterNetwork.of(podCidr, serviceCidr, nodePrefix, nodePrefixV6)
+                        .checked(),
                 endpoint == null ? "" : ServerAddress.parse(endpoint).toString(),
                 announceEndpoint,
                 List.of(),

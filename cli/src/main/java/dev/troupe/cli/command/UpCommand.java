@@ -43,8 +43,9 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--pod-network-cidr",
             paramLabel = "CIDR",
-            description = "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
- + " (default: 10.17.0.0/16).")
+            description =
+                    "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
+                            + " (default: 10.17.0.0/16).")
     private @Nullable String podCidr;
 
     @Option(

@@ -1,12 +1,9 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.protocol.network.ClusterNetwork;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.api.IpNetwork;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
-import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
@@ -15,6 +12,7 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,7 +115,8 @@ public final class Initialization {
         return new NodeSettings(
                 options.machine(),
                 options.ranges().podRanges().getFirst().subnet(number).toString(),
-                NodeCredentials.Network.of(options.ranges(),
+                NodeCredentials.Network.of(
+                        options.ranges(),
                         options.overlay(),
                         options.endpoint().map(ServerAddress::toString).orElse(""),
                         options.announced(),

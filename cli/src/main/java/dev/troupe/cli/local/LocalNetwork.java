@@ -1,12 +1,12 @@
 package dev.troupe.cli.local;
 
-import java.util.Comparator;
-import java.util.Collections;
-import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import dev.troupe.vxlan.plan.NetworkRanges;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -45,13 +45,12 @@ public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, S
     void check(String underlay, int nodes) {
         VtepChoice.parse(vtep);
         ClusterNetwork ranges = ranges().checked();
- ClusterCidr range = Collections.min(ranges.podRanges(), Comparator.comparingInt(ClusterCidr::nodes));
-        new NetworkRanges(
-                        ranges.pods(), ranges.services(), Optional.of(IpNetwork.parse(underlay)))
-                .check();
+        ClusterCidr range = Collections.min(ranges.podRanges(), Comparator.comparingInt(ClusterCidr::nodes));
+        new NetworkRanges(ranges.pods(), ranges.services(), Optional.of(IpNetwork.parse(underlay))).check();
         if (range.nodes() <= nodes) {
-            throw new IllegalArgumentException("the pod network " + range + " has no subnet for the last of " + nodes
-                    + " nodes: it has " + range.nodes() + " of /" + range.nodePrefix() + ", of which the first is not used");
+            throw new IllegalArgumentException(
+                    "the pod network " + range + " has no subnet for the last of " + nodes + " nodes: it has "
+                            + range.nodes() + " of /" + range.nodePrefix() + ", of which the first is not used");
         }
     }
 

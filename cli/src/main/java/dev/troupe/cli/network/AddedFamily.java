@@ -34,8 +34,9 @@ public record AddedFamily(IpRanges pods, IpRanges services, OptionalInt nodePref
             return given;
         }
         if (IpFamily.of(given.primary()) == IpFamily.of(primary)) {
-            throw new IllegalArgumentException("the cluster has the " + IpFamily.of(primary).apiName() + " range "
-                    + primary + ", which cannot be changed; give a range of the other family");
+            throw new IllegalArgumentException(
+                    "the cluster has the " + IpFamily.of(primary).apiName() + " range " + primary
+                            + ", which cannot be changed; give a range of the other family");
         }
         return new IpRanges(List.of(primary, given.primary()));
     }

@@ -1,14 +1,14 @@
 package dev.troupe.cluster.join;
 
-import java.util.stream.Collectors;
-import dev.troupe.protocol.network.ClusterNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.network.ClusterNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The section {@code troupe.joining}, whose reference.conf explains each entry.
@@ -65,11 +65,6 @@ public record JoiningSettings(
 
     /** The settings for a joining machine. */
     NodeCredentials.Network network(ClusterNetwork current) {
-        return NodeCredentials.Network.of(
-                current,
-                overlay,
-                endpoint,
-                announced,
-                certificateNames);
+        return NodeCredentials.Network.of(current, overlay, endpoint, announced, certificateNames);
     }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.cluster.join;
 
-import dev.troupe.protocol.network.ClusterNetworkSource;
-import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -9,6 +7,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -42,7 +42,8 @@ final class NodeIpamAllocator {
      * @param ownName of this JVM's node; the cluster's first node has no other record of its number
      * @param ownNumber its number
      */
-    NodeIpamAllocator(ObjectClient objects, InstantSource clock, ClusterNetworkSource network, String ownName, int ownNumber) {
+    NodeIpamAllocator(
+            ObjectClient objects, InstantSource clock, ClusterNetworkSource network, String ownName, int ownNumber) {
         this.objects = objects;
         this.clock = clock;
         this.network = network;

@@ -1,7 +1,5 @@
 package dev.troupe.cluster.join;
 
-import dev.troupe.protocol.network.ClusterNetworkSource;
-import dev.troupe.protocol.network.ClusterCidr;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -23,6 +21,8 @@ import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
+import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -84,11 +84,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         this.network = network;
         this.parts = parts;
         this.numbers = new NodeIpamAllocator(
-                parts.objects(),
-                parts.clock(),
-                network,
-                parts.name(),
-                primary.number(parts.podSubnet()));
+                parts.objects(), parts.clock(), network, parts.name(), primary.number(parts.podSubnet()));
         Set<String> api = new HashSet<>(settings.certificateNames());
         api.addAll(parts.apiNames());
         this.reserved = new ReservedNames(

@@ -1,7 +1,7 @@
 package dev.troupe.cluster.join;
 
-import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.Optional;
 

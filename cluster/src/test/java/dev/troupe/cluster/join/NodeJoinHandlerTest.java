@@ -1,11 +1,8 @@
 package dev.troupe.cluster.join;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.troupe.protocol.network.ClusterNetworkSource;
-import dev.troupe.protocol.network.ClusterCidr;
-import dev.troupe.protocol.network.ClusterNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -20,6 +17,9 @@ import dev.troupe.pki.Pem;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
@@ -51,7 +51,8 @@ class NodeJoinHandlerTest {
     private final NodeJoinHandler nodes = nodes("10.17.0.0/16", URL);
 
     private NodeJoinHandler nodes(String podCidr, String database) {
-        ClusterNetwork network = ClusterNetwork.of(podCidr, podCidr.contains(",") ? "10.96.0.0/12,fd96::/108" : "10.96.0.0/12");
+        ClusterNetwork network =
+                ClusterNetwork.of(podCidr, podCidr.contains(",") ? "10.96.0.0/12,fd96::/108" : "10.96.0.0/12");
         ClusterCidr range = network.podRanges().getFirst();
         return new NodeJoinHandler(
                 new JoiningSettings(

@@ -42,10 +42,11 @@ public final class NodeFamilies {
         this.host = host;
         ClusterNetwork network = cluster.current();
         if (IpFamily.of(subnet) != network.families().getFirst()) {
-            throw new IllegalArgumentException(
-                    "this node's subnet " + subnet + " is not in the pod network " + network.pods().primary());
+            throw new IllegalArgumentException("this node's subnet " + subnet + " is not in the pod network "
+                    + network.pods().primary());
         }
-        NodeFamily primary = new NodeFamily(subnet, network.pods().primary(), network.services().primary());
+        NodeFamily primary = new NodeFamily(
+                subnet, network.pods().primary(), network.services().primary());
         host.prepare(primary);
         this.current = List.of(primary);
         cluster.listen(_ -> look());
@@ -93,8 +94,8 @@ public final class NodeFamilies {
                     network.services().networks().getLast());
             host.prepare(added);
         } catch (IOException | IllegalArgumentException e) {
-            String why = "pods of this node get no " + network.families().getLast().apiName() + " address: "
-                    + Failures.text(e);
+            String why = "pods of this node get no "
+                    + network.families().getLast().apiName() + " address: " + Failures.text(e);
             if (!why.equals(trouble)) {
                 LOG.warn("{}", why);
             }

@@ -4,10 +4,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.vxlan.Overlay;
 import dev.troupe.vxlan.OverlaySettings;
+import dev.troupe.vxlan.adapter.HostFamilies;
 import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import dev.troupe.vxlan.adapter.MachineNetwork;
 import dev.troupe.vxlan.adapter.NetlinkMonitor;
@@ -31,20 +33,28 @@ import org.apache.pekko.actor.typed.Props;
  * @param enabled false if another plugin provides them; then the devices named here do not exist
  * @param vtep this node's VXLAN tunnel end point
  * @param bridge the network device that connects this node's pods
- * @param pods the range of all nodes' pods
- * @param services the range of cluster IPs
+ * @param families the address families that this node uses, with their ranges
  */
-public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, IpNetwork pods, String services) {
+public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, NodeFamilies families) {
+
+    /** The primary range of all nodes' pods. */
+    public IpNetwork pods() {
+        return families.primary().pods();
+    }
+
+    /** The primary range of cluster IPs. */
+    public String services() {
+        return families.primary().services().toString();
+    }
 
     /** Creates the pods' network. The runtime reads {@code cniConfig}. */
-    static OverlayWiring install(NodeConfig node, Config config, Path cniConfig) throws IOException {
+    static OverlayWiring install(NodeConfig node, Config config, ClusterNetworkSource ranges, Path cniConfig)
+            throws IOException {
         NetworkInterface underlay = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(node.address()));
         if (underlay == null) {
             throw new IOException("no network device of this machine has the node's address " + node.address());
         }
-        IpNetwork own = IpNetwork.parseV4(node.podSubnet());
-        IpNetwork all = IpNetwork.parseV4(config.getString("troupe.joining.pod-cidr"));
-        String services = config.getString("troupe.joining.service-cidr");
+        IpNetwork own = IpNetwork.parse(node.podSubnet());
         PodNetwork network = PodNetwork.of(node.networkName(), own, underlay.getMTU(), node.data());
         OverlaySettings overlay = OverlaySettings.from(config);
         Vtep vtep = new Vtep(
@@ -58,13 +68,21 @@ public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, IpNetwork
                 own);
         if (!NetworkSwitches.from(config).enabled(NetworkPart.POD_NETWORK)) {
             // The ranges are not checked: the other plugin's devices and routes lie in them.
-            return new OverlayWiring(false, vtep, network.bridge(), all, services);
+            return new OverlayWiring(
+                    false,
+                    vtep,
+                    network.bridge(),
+                    new NodeFamilies(ranges, own, family -> new HostFamilies().require(family.family())));
         }
-        MachineNetwork.ranges(all.toString(), services, node.address()).check();
+        NodeFamilies families = new NodeFamilies(ranges, own, family -> {
+            MachineNetwork.ranges(family.pods().toString(), family.services().toString(), node.address())
+                    .check();
+            new HostFamilies().forward(family.family());
+        });
         PodNetwork.mtuOver(underlay.getName(), underlay.getMTU());
         new LinuxPodNetwork(network, cniConfig).install();
         Vtep chosen = vtep.by(VtepFactory.choose(overlay.vtep(), vtep));
-        return new OverlayWiring(true, chosen, network.bridge(), all, services);
+        return new OverlayWiring(true, chosen, network.bridge(), families);
     }
 
     /** The agent's settings, with this network's values for the Node object. */
@@ -89,8 +107,8 @@ public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, IpNetwork
         Overlay.Parts parts = new Overlay.Parts(
                 context.node().name(),
                 vtep,
-                pods,
-                services,
+                pods(),
+                services(),
                 VtepFactory.of(vtep),
                 listener -> listen(vtep.device(), listener),
                 others,

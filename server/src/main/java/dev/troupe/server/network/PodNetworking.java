@@ -2,6 +2,7 @@ package dev.troupe.server.network;
 
 import com.typesafe.config.Config;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.service.dns.ClusterDns;
 import java.io.IOException;
@@ -11,8 +12,9 @@ import java.nio.file.Path;
 public record PodNetworking(OverlayWiring overlay, ServiceProxyWiring proxy, DnsWiring dns, PolicyWiring policies) {
 
     /** Creates the network; the packet rules are activated at their first use. The runtime reads {@code cniConfig}. */
-    public static PodNetworking install(NodeConfig node, Config config, Path cniConfig) throws IOException {
-        OverlayWiring overlay = OverlayWiring.install(node, config, cniConfig);
+    public static PodNetworking install(NodeConfig node, Config config, ClusterNetworkSource ranges, Path cniConfig)
+            throws IOException {
+        OverlayWiring overlay = OverlayWiring.install(node, config, ranges, cniConfig);
         return new PodNetworking(
                 overlay, ServiceProxyWiring.install(config, overlay), DnsWiring.of(config), PolicyWiring.of(config));
     }

@@ -1,8 +1,8 @@
 package dev.troupe.vxlan.adapter;
 
-import dev.troupe.api.IpRanges;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.vxlan.plan.NetworkRanges;
 import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;

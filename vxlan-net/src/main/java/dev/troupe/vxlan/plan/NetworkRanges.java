@@ -1,7 +1,7 @@
 package dev.troupe.vxlan.plan;
 
-import dev.troupe.api.IpRanges;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package dev.troupe.protocol.join;
 
-import dev.troupe.protocol.network.ClusterCidr;
-import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +71,9 @@ public record NodeCredentials(
                     announced,
                     certificateNames,
                     ranges.nodePrefixV6() == ClusterCidr.USUAL_NODE_PREFIX_V6 ? 0 : ranges.nodePrefixV6(),
-                    ranges.encryption() == ClusterNetwork.Encryption.NONE ? "" : ranges.encryption().text());
+                    ranges.encryption() == ClusterNetwork.Encryption.NONE
+                            ? ""
+                            : ranges.encryption().text());
         }
 
         /** A network without encryption, whose nodes have IPv6 subnets of the usual size. */

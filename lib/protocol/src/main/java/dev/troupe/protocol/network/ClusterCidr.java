@@ -1,8 +1,8 @@
 package dev.troupe.protocol.network;
 
 import dev.troupe.api.IpAddress;
-import java.math.BigInteger;
 import dev.troupe.api.IpNetwork;
+import java.math.BigInteger;
 import java.util.OptionalInt;
 
 /**
@@ -52,7 +52,8 @@ public record ClusterCidr(IpNetwork network, int nodePrefix) {
         if (number < 1 || number > nodes()) {
             throw new IllegalArgumentException("there is no node " + number + " in " + this);
         }
-        BigInteger first = asNumber(network.base()).add(BigInteger.valueOf(number - 1L).shiftLeft(podBits()));
+        BigInteger first =
+                asNumber(network.base()).add(BigInteger.valueOf(number - 1L).shiftLeft(podBits()));
         return new IpNetwork(
                 new IpAddress(network.base().isV4(), first.shiftRight(Long.SIZE).longValue(), first.longValue()),
                 nodePrefix);
@@ -71,7 +72,8 @@ public record ClusterCidr(IpNetwork network, int nodePrefix) {
         if (!network.contains(addresses) || addresses.prefixLength() < nodePrefix) {
             return OptionalInt.empty();
         }
-        BigInteger index = asNumber(addresses.base()).subtract(asNumber(network.base())).shiftRight(podBits());
+        BigInteger index =
+                asNumber(addresses.base()).subtract(asNumber(network.base())).shiftRight(podBits());
         return index.bitLength() > MOST_NUMBER_BITS ? OptionalInt.empty() : OptionalInt.of(index.intValue() + 1);
     }
 

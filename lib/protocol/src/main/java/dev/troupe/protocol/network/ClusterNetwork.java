@@ -3,8 +3,8 @@ package dev.troupe.protocol.network;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
-import dev.troupe.api.Resources;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.FeedFilter;
 import java.util.Arrays;
 import java.util.List;
@@ -206,8 +206,8 @@ public record ClusterNetwork(
         List<ClusterCidr> before = podRanges();
         for (int i = 0; i < before.size(); i++) {
             if (!before.get(i).equals(after.get(i))) {
-                throw new IllegalArgumentException("each node has a /" + before.get(i).nodePrefix() + " of "
-                        + before.get(i) + ", which cannot be changed");
+                throw new IllegalArgumentException("each node has a /"
+                        + before.get(i).nodePrefix() + " of " + before.get(i) + ", which cannot be changed");
             }
         }
         next.families().stream().skip(before.size()).forEach(next::check);

@@ -61,9 +61,12 @@ public final class NetworkChange {
      * The cluster's network: that of the ConfigMap, or else the one that the nodes tell. Empty if all are of older releases.
      */
     public static Optional<ClusterNetwork> present(Optional<JsonNode> configMap, List<NodeView> nodes) {
-        return configMap.flatMap(NetworkChange::ifValid).or(() -> nodes.stream()
-                .flatMap(node -> toldBy(node).stream())
-                .reduce((one, other) -> other.families().size() > one.families().size() ? other : one));
+        return configMap
+                .flatMap(NetworkChange::ifValid)
+                .or(() -> nodes.stream()
+                        .flatMap(node -> toldBy(node).stream())
+                        .reduce((one, other) ->
+                                other.families().size() > one.families().size() ? other : one));
     }
 
     private static Optional<ClusterNetwork> ifValid(JsonNode configMap) {
@@ -87,7 +90,8 @@ public final class NetworkChange {
             return;
         }
         List<String> older = nodes.stream()
-                .filter(node -> node.status().kubeletVersion().endsWith("-troupe") && toldBy(node).isEmpty())
+                .filter(node -> node.status().kubeletVersion().endsWith("-troupe")
+                        && toldBy(node).isEmpty())
                 .map(node -> node.metadata().name())
                 .toList();
         if (!older.isEmpty()) {
