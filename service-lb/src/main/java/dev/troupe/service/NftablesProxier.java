@@ -1,6 +1,8 @@
 package dev.troupe.service;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
 import dev.troupe.host.network.Nftables;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.service.plan.HostPortMap;
@@ -29,20 +31,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the node's table. Changes of host ports reach the kernel as single elements, so that their cost does not
+ * Maintains the node's table of one address family. Changes of host ports reach the kernel as single elements, so that their cost does not
  * depend on the number of pods.
  */
 public final class NftablesProxier implements HostPorts {
     private static final Logger LOG = LoggerFactory.getLogger(NftablesProxier.class);
 
-    private final MasqueradeConfig policy;
+    private final MasqueradeConfig configured;
     private final PacketFilter ruleset;
     private final ConntrackTable connections;
     private final Executor executor = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Forwarding> forwardings = new LinkedHashMap<>();
     private HostPortMap applied = HostPortMap.EMPTY;
-    private final ServiceTables services = new ServiceTables();
+    private final ServiceTables services;
     private final RouteLocalnetPort loopback;
+    private MasqueradeConfig policy;
     private boolean complete;
     private boolean loopbackOpen;
 
@@ -54,13 +57,24 @@ public final class NftablesProxier implements HostPorts {
         SERVICES
     }
 
-    /** @param loopback enabled as soon as there are host ports */
+    /** @param loopback enabled as soon as there are host ports of IPv4 */
     public NftablesProxier(
             MasqueradeConfig policy, PacketFilter ruleset, ConntrackTable connections, RouteLocalnetPort loopback) {
+        this.configured = policy;
         this.policy = policy;
+        this.services = new ServiceTables(policy.family());
         this.ruleset = ruleset;
         this.connections = connections;
         this.loopback = loopback;
+    }
+
+    public IpFamily family() {
+        return configured.family();
+    }
+
+    /** The ranges of all nodes' pods. */
+    List<IpNetwork> podNetworks() {
+        return configured.podNetworks();
     }
 
     /**
@@ -69,7 +83,7 @@ public final class NftablesProxier implements HostPorts {
      */
     public synchronized void keepEarlierRules() {
         try {
-            ruleset.apply(NftablesScript.PROBE);
+            ruleset.apply(NftablesScript.probe(family()));
         } catch (IOException e) {
             if (Nftables.isMissing(e)) {
                 return;
@@ -77,6 +91,18 @@ public final class NftablesProxier implements HostPorts {
             LOG.warn("cannot tell whether there are packet rules of an earlier run: {}", Failures.text(e));
         }
         missing.addAll(EnumSet.allOf(Part.class));
+    }
+
+    /**
+     * Takes the host ports that the node had before this table; they reach the kernel with the next change.
+     *
+     * @param all false while those of an earlier run are not known
+     */
+    synchronized void adopt(Collection<Forwarding> known, boolean all) {
+        known.forEach(forwarding -> forwardings.put(forwarding.owner(), forwarding));
+        if (all) {
+            missing.remove(Part.HOST_PORTS);
+        }
     }
 
     @Override
@@ -104,9 +130,17 @@ public final class NftablesProxier implements HostPorts {
      * @param changes by Service name; {@link ServiceTable#EMPTY} for a deleted one
      */
     public CompletionStage<Void> balance(Map<String, ServiceTable> changes) {
+        return balance(changes, List.of());
+    }
+
+    /** @param serviceCidrs all ranges of cluster IPs besides the configured one; those of other families are ignored */
+    public CompletionStage<Void> balance(Map<String, ServiceTable> changes, Collection<IpNetwork> serviceCidrs) {
         return run(() -> {
             missing.remove(Part.SERVICES);
             boolean begins = !complete;
+            MasqueradeConfig wanted = configured.withServiceNetworks(serviceCidrs);
+            complete &= wanted.equals(policy);
+            policy = wanted;
             ServiceTables.Step step = services.change(changes);
             apply(step.script());
             Collection<UdpConntrackEntry> stale =
@@ -137,7 +171,7 @@ public final class NftablesProxier implements HostPorts {
 
     /** Only after the rules are active, which protect the loopback addresses from other machines. */
     private void openLoopback() {
-        if (loopbackOpen || !applied.answersOnLoopback()) {
+        if (loopbackOpen || family() != IpFamily.V4 || !applied.answersOnLoopback()) {
             return;
         }
         try {
@@ -171,9 +205,9 @@ public final class NftablesProxier implements HostPorts {
         if (!missing.isEmpty()) {
             return;
         }
-        HostPortMap wanted = HostPortMap.of(forwardings.values());
+        HostPortMap wanted = HostPortMap.of(family(), forwardings.values());
         String script = complete
-                ? NftablesScript.delta(applied, wanted) + delta
+                ? NftablesScript.delta(family(), applied, wanted) + delta
                 : NftablesScript.full(policy, wanted) + services.fill();
         if (script.isEmpty()) {
             return;

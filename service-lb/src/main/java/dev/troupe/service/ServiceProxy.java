@@ -3,21 +3,27 @@ package dev.troupe.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.network.ServiceCidrs;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
+import dev.troupe.service.plan.FurtherServiceRanges;
 import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.service.plan.Place;
 import dev.troupe.service.plan.ServicePort;
 import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.plan.ServiceTable;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,8 +40,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the node's table and its DNS in step with Services and EndpointSlices. A change marks the Service that it
- * concerns; of several changes during a transaction, only the last state is applied.
+ * Keeps the node's tables and its DNS in step with Services, EndpointSlices and ServiceCIDRs. A change marks the Service
+ * that it concerns; of several changes during a transaction, only the last state is applied.
  */
 public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private final Parts parts;
@@ -43,6 +49,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private final Map<String, JsonNode> services = new HashMap<>();
     private final Map<String, Map<String, JsonNode>> slices = new HashMap<>();
     private final Map<ResourceKey, String> owners = new HashMap<>();
+    private final Map<String, JsonNode> serviceCidrs = new HashMap<>();
     private final Set<String> marked = new HashSet<>();
 
     /** The Services that the node knows; survives a restart of this actor. */
@@ -51,6 +58,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private Set<String> underWay = Set.of();
     private Set<PeerMachine> unreachable = Set.of();
     private Map<String, IpAddress> machines = Map.of();
+    private List<IpAddress> ownAddresses = List.of();
+    private Set<IpFamily> families = Set.of();
     private Place place;
     private boolean complete;
     private boolean busy;
@@ -67,6 +76,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private record Unreachable(Set<PeerMachine> machines) implements Command {}
 
     private record OtherNodes(List<PeerMachine> machines) implements Command {}
+
+    private record Families(Set<IpFamily> families) implements Command {}
 
     private record Apply() implements Command {}
 
@@ -86,7 +97,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      */
     public record Parts(
             String node,
-            NftablesProxier packets,
+            NodePacketRules packets,
             ClusterDns dns,
             ServiceHealthServer health,
             EndpointDrainTracker rotation,
@@ -113,10 +124,12 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));
         parts.reachability().followMachines(others -> self.tell(new OtherNodes(others)));
+        parts.packets().followFamilies(now -> self.tell(new Families(now)));
         place = new Place(parts.node(), "");
         List<FeedFilter> watched = List.of(
                 FeedFilter.of(Resources.SERVICES),
                 FeedFilter.of(Resources.ENDPOINT_SLICES),
+                FeedFilter.of(Resources.SERVICE_CIDRS),
                 FeedFilter.of(Resources.NODES).named(parts.node()));
         followWith(parts.feed(), watched, Changed::new, new Complete());
     }
@@ -137,6 +150,11 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 apply();
             }
             case OtherNodes(List<PeerMachine> others) -> use(others);
+            case Families(Set<IpFamily> now) -> {
+                families = now;
+                marked.addAll(services.keySet());
+                apply();
+            }
             case Apply apply -> apply();
             case Applied applied -> applied(applied.unanswered(), applied.failure());
         }
@@ -187,6 +205,9 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         ResourceKey key = change.object().key();
         boolean deleted = change.type() == Change.Type.DELETED;
         if (key.resource().equals(Resources.NODES)) {
+            ownAddresses = change.object().asNode().status().internalIPs().stream()
+                    .flatMap(address -> IpAddress.read(address).stream())
+                    .toList();
             Place now = Place.of(change.object());
             if (now.equals(place)) {
                 return;
@@ -201,6 +222,13 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 services.put(service, change.object().tree());
             }
             marked.add(service);
+        } else if (key.resource().equals(Resources.SERVICE_CIDRS)) {
+            if (deleted) {
+                serviceCidrs.remove(key.name());
+                parts.omissions().settled("ServiceCIDR " + key.name());
+            } else if (!key.name().equals(ServiceCidrs.DEFAULT)) {
+                serviceCidrs.put(key.name(), change.object().tree());
+            }
         } else {
             sliceChanged(key, deleted ? null : change.object().tree());
         }
@@ -248,12 +276,30 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         marked.clear();
         told.addAll(underWay);
         Set<String> unanswered = new HashSet<>();
+        Set<IpFamily> served = families;
+        List<IpNetwork> ranges = furtherRanges();
         getContext()
                 .pipeToSelf(
-                        CompletableFuture.supplyAsync(() -> tables(seen, unanswered), parts.blocking())
-                                .thenCompose(parts.packets()::balance)
+                        CompletableFuture.supplyAsync(() -> tables(served, seen, unanswered), parts.blocking())
+                                .thenCompose(tables -> parts.packets().balance(tables, ranges))
                                 .thenRun(() -> rotate(seen)),
                         (done, failure) -> new Applied(unanswered, failure));
+    }
+
+    private List<IpNetwork> furtherRanges() {
+        List<IpNetwork> ranges = new ArrayList<>();
+        serviceCidrs.forEach((name, serviceCidr) -> {
+            List<IpAddress> nodes = new ArrayList<>(ownAddresses);
+            nodes.addAll(machines.values());
+            try {
+                ranges.addAll(
+                        FurtherServiceRanges.of(serviceCidr, parts.packets().podNetworks(), nodes));
+                parts.omissions().settled("ServiceCIDR " + name);
+            } catch (IllegalArgumentException odd) {
+                parts.omissions().leftOut("ServiceCIDR " + name, "is not reserved for Services", odd);
+            }
+        });
+        return ranges;
     }
 
     /**
@@ -266,7 +312,17 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
             List<JsonNode> slices,
             Place place,
             Set<PeerMachine> unreachable,
-            Map<String, IpAddress> machines) {}
+            Map<String, IpAddress> machines) {
+        List<ServicePort> ports(IpFamily family) {
+            return service == null ? List.of() : ServicePort.of(family, service, slices, place, unreachable);
+        }
+
+        int healthPort() {
+            return service == null || !ServiceSpecs.hasHealthPort(service)
+                    ? 0
+                    : service.at("/spec/healthCheckNodePort").asInt();
+        }
+    }
 
     private void rotate(Map<String, Seen> seen) {
         seen.forEach((name, now) -> {
@@ -286,37 +342,32 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     }
 
     /** @param unanswered receives the Services whose health port could not be opened */
-    private Map<String, ServiceTable> tables(Map<String, Seen> seen, Set<String> unanswered) {
-        Map<String, ServiceTable> tables = new HashMap<>();
+    private Map<IpFamily, Map<String, ServiceTable>> tables(
+            Set<IpFamily> served, Map<String, Seen> seen, Set<String> unanswered) {
+        Map<IpFamily, Map<String, ServiceTable>> tables = new EnumMap<>(IpFamily.class);
+        served.forEach(family -> tables.put(family, new HashMap<>()));
         seen.forEach((name, now) -> {
             try {
-                List<ServicePort> ports = ports(name, now);
-                if (!tellHealth(name, now, ports)) {
+                parts.dns().update(name, now.service(), now.slices());
+                Map<IpFamily, Integer> localBackends = new EnumMap<>(IpFamily.class);
+                tables.forEach((family, ofFamily) -> {
+                    List<ServicePort> ports = now.ports(family);
+                    ofFamily.put(name, ServiceTable.of(ports, now.machines()));
+                    if (!ports.isEmpty()) {
+                        localBackends.put(family, ServicePort.localBackends(ports));
+                    }
+                });
+                if (!parts.health().update(name, now.healthPort(), localBackends)) {
                     unanswered.add(name);
                 }
-                tables.put(name, ServiceTable.of(ports, now.machines()));
                 parts.omissions().settled("Service " + name);
             } catch (RuntimeException odd) {
                 // The others must not be affected.
                 parts.omissions().leftOut("Service " + name, "is not balanced", odd);
-                tables.put(name, ServiceTable.EMPTY);
+                tables.values().forEach(ofFamily -> ofFamily.put(name, ServiceTable.EMPTY));
             }
         });
         parts.dns().complete();
         return tables;
-    }
-
-    private List<ServicePort> ports(String name, Seen now) {
-        JsonNode service = now.service();
-        parts.dns().update(name, service, now.slices());
-        return service == null ? List.of() : ServicePort.of(service, now.slices(), now.place(), now.unreachable());
-    }
-
-    private boolean tellHealth(String name, Seen now, List<ServicePort> ports) {
-        JsonNode service = now.service();
-        int port = service == null || !ServiceSpecs.hasHealthPort(service)
-                ? 0
-                : service.at("/spec/healthCheckNodePort").asInt();
-        return parts.health().update(name, port, ServicePort.localBackends(ports));
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
 import dev.troupe.protocol.network.HostPorts.HostPort;
@@ -90,7 +91,7 @@ class NftablesProxierTest {
     @Test
     void theRulesOfAnEarlierRunStayUntilAllIsKnown() {
         packets.keepEarlierRules();
-        assertThat(scripts).containsExactly(NftablesScript.PROBE);
+        assertThat(scripts).containsExactly(NftablesScript.probe(IpFamily.V4));
         packets.replaceAll(List.of()).toCompletableFuture().join();
         publishAt("127.0.0.1", 8080);
         assertThat(scripts).hasSize(1);

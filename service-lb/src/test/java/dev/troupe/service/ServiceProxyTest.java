@@ -46,13 +46,14 @@ class ServiceProxyTest {
     private final Set<String> poweredOff = ConcurrentHashMap.newKeySet();
     private final Reachability reachability =
             new Reachability(() -> false, cluster::catchUp, machine -> !poweredOff.contains(machine.node()));
+    private final NodePacketRules packets = new NodePacketRules();
     private volatile boolean fails;
     private ActorSystem<ServiceProxy.Command> proxy;
 
     @BeforeEach
     void begin() {
-        NftablesProxier packets = new NftablesProxier(
-                new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()), scripts::add, flow -> {}, () -> {});
+        packets.add(new NftablesProxier(
+                new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()), scripts::add, flow -> {}, () -> {}));
         proxy = ActorSystem.create(
                 ServiceProxy.create(new ServiceProxy.Parts(
                         "here",

@@ -62,7 +62,11 @@ final class PeerPodProjection {
                 }
             }
         }
-        pod.putObject("status").set("podIP", status.path("podIP"));
+        ObjectNode addresses = pod.putObject("status");
+        addresses.set("podIP", status.path("podIP"));
+        if (status.path("podIPs").size() > 1) {
+            addresses.set("podIPs", status.path("podIPs"));
+        }
         return Optional.of(pod);
     }
 

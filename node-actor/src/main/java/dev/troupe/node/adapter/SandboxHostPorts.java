@@ -1,6 +1,7 @@
 package dev.troupe.node.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.PortMapping;
 import dev.troupe.node.port.RuntimeFailure;
@@ -139,7 +140,9 @@ final class SandboxHostPorts {
     }
 
     private static Optional<Forwarding> forwarding(SandboxStatus status, List<HostPort> ports) {
-        return status.addresses().stream().findFirst().map(address -> new Forwarding(status.id(), address, ports));
+        List<IpAddress> addresses =
+                status.addresses().stream().map(IpAddress::parse).toList();
+        return addresses.isEmpty() ? Optional.empty() : Optional.of(new Forwarding(status.id(), addresses, ports));
     }
 
     private static List<HostPort> ports(SandboxConfig config) {

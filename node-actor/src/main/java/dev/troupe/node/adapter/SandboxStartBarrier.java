@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Reports a pod's address to the guard as soon as its sandbox has one and before any container starts. */
+/** Reports a pod's addresses to the guard as soon as its sandbox has them and before any container starts. */
 final class SandboxStartBarrier {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(SandboxStartBarrier.class), "node-agent");
@@ -68,6 +68,6 @@ final class SandboxStartBarrier {
         }
         ResourceKey pod = new ResourceKey(
                 Resources.PODS, status.identity().namespace(), status.identity().name());
-        return guard.admit(pod, status.identity().uid(), status.addresses().getFirst());
+        return guard.admit(pod, status.identity().uid(), status.addresses());
     }
 }

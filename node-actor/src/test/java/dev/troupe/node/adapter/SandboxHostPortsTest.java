@@ -117,7 +117,7 @@ class SandboxHostPortsTest {
             if (refuses) {
                 return CompletableFuture.failedFuture(new IllegalStateException("nft refused the rules"));
             }
-            calls.add("publish " + forwarding.address() + " " + forwarding.ports());
+            calls.add("publish " + forwarding.addresses().getFirst() + " " + forwarding.ports());
             return CompletableFuture.completedFuture(null);
         }
 
@@ -132,7 +132,8 @@ class SandboxHostPortsTest {
 
         @Override
         public CompletionStage<Void> replaceAll(List<Forwarding> forwardings) {
-            forwardings.forEach(forwarding -> calls.add("replace " + forwarding.address() + " " + forwarding.ports()));
+            forwardings.forEach(
+                    forwarding -> calls.add("replace " + forwarding.addresses().getFirst() + " " + forwarding.ports()));
             return CompletableFuture.completedFuture(null);
         }
     }

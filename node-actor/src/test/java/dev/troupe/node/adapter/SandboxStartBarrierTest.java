@@ -24,8 +24,8 @@ class SandboxStartBarrierTest {
     private final SimulatedRuntime runtime = new SimulatedRuntime();
     private final List<String> told = new ArrayList<>();
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
-    private final SandboxStartBarrier guard = new SandboxStartBarrier(runtime, (pod, uid, address) -> {
-        told.add(pod.path() + " " + uid + " " + address);
+    private final SandboxStartBarrier guard = new SandboxStartBarrier(runtime, (pod, uid, addresses) -> {
+        told.add(pod.path() + " " + uid + " " + String.join(",", addresses));
         return answer;
     });
 

@@ -1,6 +1,7 @@
 package dev.troupe.server.network;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
@@ -45,7 +46,10 @@ public final class HostNetwork {
         String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();
         OtherFirewalls.close(
                 FirewallExceptions.ofPods(network.bridge(), config.getString("troupe.joining.pod-cidr"), dnsAddress));
-        new NftCommand().apply(NftablesScript.remove() + PolicyTable.remove() + DnsFailoverScript.remove());
+        new NftCommand().apply(PolicyTable.remove());
+        for (IpFamily family : IpFamily.values()) {
+            new NftCommand().apply(NftablesScript.remove(family) + DnsFailoverScript.remove(family));
+        }
         LabelledAddresses.clear();
         LinkAnnouncer.withdraw(dnsAddress);
         String shared = config.getString("troupe.cluster.shared-address");

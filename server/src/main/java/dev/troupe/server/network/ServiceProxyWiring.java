@@ -2,6 +2,7 @@ package dev.troupe.server.network;
 
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.HostPorts;
@@ -9,6 +10,7 @@ import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.service.EndpointDrainTracker;
 import dev.troupe.service.FirewallExceptionKeeper;
 import dev.troupe.service.NftablesProxier;
+import dev.troupe.service.NodePacketRules;
 import dev.troupe.service.ServiceProxy;
 import dev.troupe.service.adapter.BridgeNetfilter;
 import dev.troupe.service.adapter.BridgedRuleset;
@@ -39,10 +41,10 @@ public final class ServiceProxyWiring {
     /** Whether Services are forwarded. The other rules do not depend on it. */
     private final boolean enabled;
 
-    private final NftablesProxier packets;
+    private final NodePacketRules packets;
     private final EndpointDrainTracker rotation = new EndpointDrainTracker();
 
-    private ServiceProxyWiring(boolean enabled, NftablesProxier packets) {
+    private ServiceProxyWiring(boolean enabled, NodePacketRules packets) {
         this.enabled = enabled;
         this.packets = packets;
     }
@@ -56,9 +58,14 @@ public final class ServiceProxyWiring {
                 List.of(overlay.pods()),
                 enabled ? IpNetwork.parse(overlay.services()) : null,
                 showsBridgedPackets(own));
-        NftablesProxier packets = new NftablesProxier(
-                policy, packetRules(policy), new ConntrackCommand(), new RouteLocalnet(overlay.bridge()));
-        packets.keepEarlierRules();
+        NftablesProxier table = new NftablesProxier(
+                policy,
+                packetRules(policy),
+                new ConntrackCommand(policy.family()),
+                new RouteLocalnet(overlay.bridge()));
+        table.keepEarlierRules();
+        NodePacketRules packets = new NodePacketRules();
+        packets.add(table);
         setConntrackSettings();
         return new ServiceProxyWiring(enabled, packets);
     }
@@ -81,10 +88,11 @@ public final class ServiceProxyWiring {
                 context.blocking());
         if (!enabled) {
             // The table waits for the Services, and there are none.
-            packets.balance(Map.of()).exceptionally(failure -> {
-                LOG.warn("cannot write the node's packet rules: {}", Failures.text(failure));
-                return null;
-            });
+            packets.balance(Map.of(IpFamily.of(overlay.pods()), Map.of()), List.of())
+                    .exceptionally(failure -> {
+                        LOG.warn("cannot write the node's packet rules: {}", Failures.text(failure));
+                        return null;
+                    });
             return;
         }
         ServiceProxy.Parts parts = new ServiceProxy.Parts(

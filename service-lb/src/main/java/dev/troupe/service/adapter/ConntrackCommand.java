@@ -1,33 +1,38 @@
 package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.plan.UdpConntrackEntry;
 import dev.troupe.service.port.ConntrackTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Deletes conntrack entries with conntrack-tools' {@code conntrack}. */
 public final class ConntrackCommand implements ConntrackTable {
     private static final String NOTHING_DELETED = "0 flow entries";
 
+    private final IpFamily family;
     private final List<String> command;
 
-    /** The connections of this process's network namespace. */
-    public ConntrackCommand() {
-        this(List.of("conntrack"));
+    /** The connections of one family in this process's network namespace. */
+    public ConntrackCommand(IpFamily family) {
+        this(family, List.of("conntrack"));
     }
 
     /** @param command takes conntrack's arguments */
-    ConntrackCommand(List<String> command) {
+    ConntrackCommand(IpFamily family, List<String> command) {
+        this.family = family;
         this.command = List.copyOf(command);
     }
 
     @Override
     public void forget(UdpConntrackEntry flow) throws IOException {
         List<String> line = new ArrayList<>(command);
-        line.addAll(List.of("-D", "-p", "udp", "--orig-port-dst", Integer.toString(flow.port())));
+        line.addAll(List.of("-D", "-f", family.apiName().toLowerCase(Locale.ROOT)));
+        line.addAll(List.of("-p", "udp", "--orig-port-dst", Integer.toString(flow.port())));
         if (!flow.address().isEmpty()) {
             line.addAll(List.of("--orig-dst", flow.address()));
         }

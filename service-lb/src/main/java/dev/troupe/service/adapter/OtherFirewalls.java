@@ -1,11 +1,13 @@
 package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.plan.FirewallExceptions;
 import dev.troupe.service.plan.FirewallExceptions.Rule;
 import dev.troupe.service.plan.Firewalls;
 import dev.troupe.service.plan.Firewalls.Chain;
+import dev.troupe.service.plan.NftFamily;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class OtherFirewalls {
     private static final Logger LOG = LoggerFactory.getLogger(OtherFirewalls.class);
-    private static final Path LEGACY_TABLES = Path.of("/proc/net/ip_tables_names");
     private static final String COMMENT = "troupe";
     private static final List<String> TRUSTED = List.of("firewall-cmd", "-q", "--zone=trusted");
 
@@ -37,7 +38,7 @@ public final class OtherFirewalls {
      * @return what still blocks them and how to change that, a sentence each
      */
     public static List<String> open(FirewallExceptions passage) {
-        Firewalls firewalls = read();
+        Firewalls firewalls = read(passage.family());
         List<String> trouble = new ArrayList<>();
         for (String kind : firewalls.iptables()) {
             openIptables(kind, passage).ifPresent(trouble::add);
@@ -54,35 +55,37 @@ public final class OtherFirewalls {
 
     /** Reverts {@link #open}. */
     public static void close(FirewallExceptions passage) {
-        Firewalls firewalls = read();
+        Firewalls firewalls = read(passage.family());
         for (String kind : firewalls.iptables()) {
-            program(kind).ifPresent(iptables -> passage.rules().forEach(rule -> attempt(line(iptables, "-D", rule))));
+            program(passage.iptables(), kind)
+                    .ifPresent(iptables -> passage.rules().forEach(rule -> attempt(line(iptables, "-D", rule))));
         }
         if (firewalls.firewalld()) {
             attempt(withTrusted("remove", passage));
         }
     }
 
-    private static Firewalls read() {
+    private static Firewalls read(IpFamily family) {
         String legacy;
         try {
-            legacy = Files.readString(LEGACY_TABLES);
+            legacy = Files.readString(Path.of("/proc/net", NftFamily.of(family).ip() + "_tables_names"));
         } catch (IOException none) {
             legacy = "";
         }
-        return Firewalls.of(said("nft", "list", "chains"), legacy);
+        return Firewalls.of(family, said("nft", "list", "chains"), legacy);
     }
 
     private static Optional<String> openIptables(String kind, FirewallExceptions passage) {
-        Optional<String> program = program(kind);
+        Optional<String> program = program(passage.iptables(), kind);
         if (program.isEmpty()) {
-            return Optional.of("iptables (" + kind + ") has rules that may drop packets of pods, and is not installed");
+            return Optional.of(passage.iptables() + " (" + kind
+                    + ") has rules that may drop packets of pods, and is not installed");
         }
         for (Rule rule : passage.rules()) {
             if (attempt(line(program.get(), "-C", rule)).isPresent()) {
                 Optional<String> refusal = attempt(line(program.get(), "-I", rule));
                 if (refusal.isPresent()) {
-                    return refusal.map(why -> "iptables may drop packets of pods: " + why);
+                    return refusal.map(why -> passage.iptables() + " may drop packets of pods: " + why);
                 }
             }
         }
@@ -90,14 +93,14 @@ public final class OtherFirewalls {
     }
 
     /** The iptables of this kind, whatever its name in the distribution. */
-    private static Optional<String> program(String kind) {
-        String own = "iptables-" + kind;
+    private static Optional<String> program(String iptables, String kind) {
+        String own = iptables + '-' + kind;
         if (!said(own, "--version").isEmpty()) {
             return Optional.of(own);
         }
-        String version = said("iptables", "--version");
+        String version = said(iptables, "--version");
         boolean nft = version.contains("nf_tables");
-        return version.isEmpty() || nft != kind.equals(Firewalls.NFT) ? Optional.empty() : Optional.of("iptables");
+        return version.isEmpty() || nft != kind.equals(Firewalls.NFT) ? Optional.empty() : Optional.of(iptables);
     }
 
     private static List<String> line(String iptables, String action, Rule rule) {

@@ -3,6 +3,8 @@ package dev.troupe.service.adapter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.service.adapter.PortHolders.Port;
 import dev.troupe.service.adapter.PortHolders.Protocol;
@@ -43,11 +45,18 @@ public final class ServiceHealthServer implements AutoCloseable {
     private static final class Answering {
         private final int port;
         private final HttpServer server;
-        private volatile int backends;
+        private volatile Map<IpFamily, Integer> backends = Map.of();
 
         private Answering(int port, HttpServer server) {
             this.port = port;
             this.server = server;
+        }
+
+        /** A pod may lack one family. A check over a family that the Service lacks is about the other. */
+        private int backendsFor(HttpExchange exchange) {
+            Map<IpFamily, Integer> all = backends;
+            IpFamily asked = IpFamily.of(IpAddress.of(exchange.getLocalAddress().getAddress()));
+            return all.getOrDefault(asked, all.values().stream().findFirst().orElse(0));
         }
     }
 
@@ -56,10 +65,10 @@ public final class ServiceHealthServer implements AutoCloseable {
      *
      * @param service {@code namespace/name}
      * @param port of this node, 0 for none
-     * @param backends how many of its pods on this node are ready
+     * @param backends how many of its pods on this node are ready, for each of its families
      * @return whether the port is open; retry if another program uses it
      */
-    public boolean update(String service, int port, int backends) {
+    public boolean update(String service, int port, Map<IpFamily, Integer> backends) {
         Answering now = answering.get(service);
         Port waiting = wanted.get(service);
         if (waiting != null && waiting.number() != port) {
@@ -75,7 +84,7 @@ public final class ServiceHealthServer implements AutoCloseable {
             now = start(service, port);
         }
         if (now != null) {
-            now.backends = backends;
+            now.backends = Map.copyOf(backends);
         }
         return now != null || port == 0;
     }
@@ -84,7 +93,7 @@ public final class ServiceHealthServer implements AutoCloseable {
         try {
             HttpServer server = bind(port);
             Answering started = new Answering(port, server);
-            server.createContext("/", exchange -> answer(exchange, service, started.backends));
+            server.createContext("/", exchange -> answer(exchange, service, started.backendsFor(exchange)));
             server.setExecutor(executor);
             server.start();
             answering.put(service, started);

@@ -54,8 +54,9 @@ public final class DnsFailover implements AutoCloseable {
         this.ruleset = ruleset;
         this.serving = serving;
         this.blocking = blocking;
-        this.channel = DatagramChannel.open(StandardProtocolFamily.INET);
-        // Datagrams for a machine that is off wait for ARP, and must not hold up the others.
+        this.channel = DatagramChannel.open(
+                script.dnsAddress().isV4() ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
+        // Datagrams for a machine that is off wait for its hardware address, and must not hold up the others.
         channel.configureBlocking(false);
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.service.plan;
 
+import dev.troupe.api.IpFamily;
 import java.util.Comparator;
 
 /**
@@ -30,8 +31,9 @@ record BackendSelectionChain(boolean atNodePort, boolean marked, int count)
     }
 
     /** Creates the chain; a marked one needs the unmarked one. */
-    String script() {
-        String chain = "ip " + NftablesScript.NAME + " " + name();
+    String script(IpFamily family) {
+        String ip = NftFamily.of(family).ip();
+        String chain = NftablesScript.table(family) + " " + name();
         StringBuilder rules = new StringBuilder();
         if (marked) {
             rules.append(rule(chain, "meta mark set meta mark or " + ServiceTable.MARK))
@@ -41,8 +43,8 @@ record BackendSelectionChain(boolean atNodePort, boolean marked, int count)
             for (String protocol : ServiceTable.PROTOCOLS) {
                 rules.append(rule(
                         chain,
-                        "dnat ip to " + (atNodePort ? "" : "ip daddr . ") + protocol + " dport . numgen random mod "
-                                + count + " map @" + map + "_" + protocol));
+                        "dnat " + ip + " to " + (atNodePort ? "" : ip + " daddr . ") + protocol
+                                + " dport . numgen random mod " + count + " map @" + map + "_" + protocol));
             }
         }
         return "add chain " + chain + "\n" + rules;

@@ -1,6 +1,7 @@
 package dev.troupe.service.plan;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import java.util.List;
  *
  * @param dnsAddress at which every node serves DNS
  * @param device the overlay's network device
- * @param overlayAddress this node's address on that device
+ * @param overlayAddress this node's address on that device, of the same family
  */
 public record DnsFailoverScript(IpAddress dnsAddress, String device, IpAddress overlayAddress) {
     /** The port of heartbeats: that of the service that discards. Only the packet rules read them. */
@@ -30,9 +31,9 @@ public record DnsFailoverScript(IpAddress dnsAddress, String device, IpAddress o
     private static final int FIRST_ZONE = 5301;
 
     private static final String TABLE = """
-        table ip %1$s {
+        table $ip %1$s {
           set serving {
-            type ipv4_addr
+            type $address
             flags dynamic,timeout
             size 1024
           }
@@ -46,31 +47,31 @@ public record DnsFailoverScript(IpAddress dnsAddress, String device, IpAddress o
         %6$s  }
           chain arrived {
             type filter hook prerouting priority raw; policy accept;
-            iifname "lo" ip daddr %2$s udp dport %5$d udp length 8 delete @serving { ip daddr } drop
-            iifname "%3$s" ip daddr %4$s udp dport %5$d udp length 8 delete @serving { ip saddr } drop
-            iifname "lo" ip daddr %2$s udp dport %5$d update @serving { ip daddr timeout 1s } drop
-            iifname "%3$s" ip daddr %4$s udp dport %5$d update @serving { ip saddr timeout 2s } drop
-            ip daddr %2$s tcp dport 53 tcp flags syn jump notice_closed_port
-            ip daddr %2$s udp dport 53 jump notice_closed_port
-            ip daddr %2$s udp dport 53 ip daddr != @serving jump choose_zone
+            iifname "lo" $ip daddr %2$s udp dport %5$d udp length 8 delete @serving { $ip daddr } drop
+            iifname "%3$s" $ip daddr %4$s udp dport %5$d udp length 8 delete @serving { $ip saddr } drop
+            iifname "lo" $ip daddr %2$s udp dport %5$d update @serving { $ip daddr timeout 1s } drop
+            iifname "%3$s" $ip daddr %4$s udp dport %5$d update @serving { $ip saddr timeout 2s } drop
+            $ip daddr %2$s tcp dport 53 tcp flags syn jump notice_closed_port
+            $ip daddr %2$s udp dport 53 jump notice_closed_port
+            $ip daddr %2$s udp dport 53 $ip daddr != @serving jump choose_zone
           }
           chain sent {
             type filter hook output priority raw; policy accept;
-            ip daddr %2$s udp dport 53 ip daddr != @serving jump choose_zone
+            $ip daddr %2$s udp dport 53 $ip daddr != @serving jump choose_zone
           }
           chain prerouting {
             type nat hook prerouting priority -110; policy accept;
-            iifname "%3$s" ip daddr %4$s meta l4proto { tcp, udp } th dport 53 dnat to %2$s
-            ip daddr %2$s meta l4proto { tcp, udp } th dport 53 ip daddr != @serving jump to_neighbour
-            ip daddr %2$s meta l4proto { tcp, udp } th dport 53 jump wait_for_open_port
+            iifname "%3$s" $ip daddr %4$s meta l4proto { tcp, udp } th dport 53 dnat to %2$s
+            $ip daddr %2$s meta l4proto { tcp, udp } th dport 53 $ip daddr != @serving jump to_neighbour
+            $ip daddr %2$s meta l4proto { tcp, udp } th dport 53 jump wait_for_open_port
           }
           chain output {
             type nat hook output priority -110; policy accept;
-            ip daddr %2$s meta l4proto { tcp, udp } th dport 53 ip daddr != @serving jump to_neighbour
+            $ip daddr %2$s meta l4proto { tcp, udp } th dport 53 $ip daddr != @serving jump to_neighbour
           }
           chain postrouting {
             type nat hook postrouting priority 90; policy accept;
-            oifname "%3$s" ip saddr %2$s ct status dnat snat to %4$s
+            oifname "%3$s" $ip saddr %2$s ct status dnat snat to %4$s
           }
         }
         """;
@@ -78,7 +79,7 @@ public record DnsFailoverScript(IpAddress dnsAddress, String device, IpAddress o
     /** A JVM that has ended is noticed by the first query, which a refusal would fail. */
     private static final String NOTICE_CLOSED_PORT = """
             socket wildcard 0 return
-            delete @serving { ip daddr }
+            delete @serving { $ip daddr }
         """;
 
     /** A resolver repeats a query that is lost, but gives up at once after a refusal. */
@@ -97,6 +98,7 @@ public record DnsFailoverScript(IpAddress dnsAddress, String device, IpAddress o
     public List<IpAddress> neighbours(Collection<PeerMachine> others) {
         List<IpAddress> ring = new ArrayList<>(others.stream()
                 .map(PeerMachine::overlayAddress)
+                .filter(address -> IpFamily.of(address) == family())
                 .sorted(Comparator.comparing((IpAddress other) -> other.compareTo(overlayAddress) < 0)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList());
@@ -113,30 +115,38 @@ public record DnsFailoverScript(IpAddress dnsAddress, String device, IpAddress o
      * @param fullKernel whether the kernel's rules can look for sockets (nft_socket) and set zones of connections
      */
     public String full(List<IpAddress> neighbours, boolean fullKernel) {
+        NftFamily nft = NftFamily.of(family());
         StringBuilder translations = new StringBuilder();
         StringBuilder zones = new StringBuilder();
         for (IpAddress neighbour : neighbours) {
             // A rule cannot look up a constant; the mask and the address make one of any packet's address.
-            String ifServing = "    ip daddr & 0.0.0.0 | " + neighbour + " @serving ";
+            String ifServing = nft.fill(
+                    "    $ip daddr & %s | %s @serving ", family().everything().base(), neighbour);
             translations.append(ifServing).append("dnat to ").append(neighbour).append('\n');
             int zone = FIRST_ZONE + neighbours.indexOf(neighbour);
             zones.append(ifServing).append("ct original zone set ").append(zone).append(" return\n");
         }
-        return remove()
-                + TABLE.formatted(
+        return remove(family())
+                + nft.fill(
+                        TABLE,
                         NAME,
                         dnsAddress,
                         device,
                         overlayAddress,
                         HEARTBEAT_PORT,
                         translations,
-                        fullKernel ? NOTICE_CLOSED_PORT : "",
+                        fullKernel ? nft.fill(NOTICE_CLOSED_PORT) : "",
                         fullKernel ? WAIT_FOR_OPEN_PORT : "",
                         fullKernel ? zones : "");
     }
 
     /** Deletes the table; harmless if there is none. */
-    public static String remove() {
-        return "table ip " + NAME + " {\n}\ndelete table ip " + NAME + "\n";
+    public static String remove(IpFamily family) {
+        return NftFamily.of(family).removal(NAME);
+    }
+
+    /** The family of the table and of the heartbeats. */
+    public IpFamily family() {
+        return IpFamily.of(dnsAddress);
     }
 }

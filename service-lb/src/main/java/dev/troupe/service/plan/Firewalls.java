@@ -1,5 +1,6 @@
 package dev.troupe.service.plan;
 
+import dev.troupe.api.IpFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The other firewalls on this machine.
+ * The other firewalls on this machine, for one address family.
  *
  * @param iptables the kinds of iptables that are in use: {@code nft}, {@code legacy}
  * @param firewalld whether firewalld has rules
@@ -22,7 +23,6 @@ public record Firewalls(List<String> iptables, boolean firewalld, List<Chain> ot
 
     private static final String OURS = "troupe";
     private static final String FIREWALLD = "inet firewalld";
-    private static final String IPTABLES = "ip filter";
     private static final Pattern TABLE = Pattern.compile("table (\\S+ \\S+) \\{.*");
     private static final Pattern CHAIN = Pattern.compile("\\s+chain (\\S+) \\{.*");
     private static final Pattern HOOK = Pattern.compile("\\s+type filter hook (forward|input) .*");
@@ -41,21 +41,22 @@ public record Firewalls(List<String> iptables, boolean firewalld, List<Chain> ot
      */
     public record Chain(String path, String hook) {
         /** Whether it belongs to iptables, or looks so if iptables is missing. */
-        boolean isOfIptables() {
-            return path.equals(IPTABLES + ' ' + hook.toUpperCase(Locale.ROOT));
+        boolean isOfIptables(String ip) {
+            return path.equals(ip + " filter " + hook.toUpperCase(Locale.ROOT));
         }
     }
 
     /**
      * @param chains the output of {@code nft list chains}
-     * @param legacyTables the content of /proc/net/ip_tables_names
+     * @param legacyTables the content of /proc/net/ip_tables_names, or of ip6_tables_names
      */
-    public static Firewalls of(String chains, String legacyTables) {
+    public static Firewalls of(IpFamily family, String chains, String legacyTables) {
+        String ip = NftFamily.of(family).ip();
         List<String> iptables = new ArrayList<>();
         List<Chain> others = new ArrayList<>();
         boolean firewalld = false;
-        for (Chain chain : filters(chains)) {
-            if (chain.isOfIptables()) {
+        for (Chain chain : filters(ip, chains)) {
+            if (chain.isOfIptables(ip)) {
                 if (!iptables.contains(NFT)) {
                     iptables.add(NFT);
                 }
@@ -71,8 +72,8 @@ public record Firewalls(List<String> iptables, boolean firewalld, List<Chain> ot
         return new Firewalls(iptables, firewalld, others);
     }
 
-    /** The chains of other programs that see incoming or forwarded IPv4 packets. */
-    private static List<Chain> filters(String chains) {
+    /** The chains of other programs that see incoming or forwarded packets of a family. */
+    private static List<Chain> filters(String ip, String chains) {
         List<Chain> filters = new ArrayList<>();
         String table = "";
         String chain = "";
@@ -84,7 +85,9 @@ public record Firewalls(List<String> iptables, boolean firewalld, List<Chain> ot
                 table = inTable.group(1);
             } else if (inChain.matches()) {
                 chain = inChain.group(1);
-            } else if (hook.matches() && table.startsWith("i") && !table.startsWith("ip6 ") && !table.contains(OURS)) {
+            } else if (hook.matches()
+                    && (table.startsWith(ip + ' ') || table.startsWith("inet "))
+                    && !table.contains(OURS)) {
                 filters.add(new Chain(table + ' ' + chain, hook.group(1)));
             }
         }

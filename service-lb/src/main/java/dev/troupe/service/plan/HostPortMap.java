@@ -1,9 +1,11 @@
 package dev.troupe.service.plan;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
 import dev.troupe.protocol.network.HostPorts.HostPort;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,7 +18,7 @@ import java.util.TreeMap;
 public record HostPortMap(SortedMap<String, String> anywhere, SortedMap<String, String> atAddress) {
     public static final HostPortMap EMPTY = new HostPortMap(new TreeMap<>(), new TreeMap<>());
 
-    /** Whether any of them is reachable at a loopback address of the node. */
+    /** Whether any of them is reachable at a loopback address of the node, if these are ports of IPv4. */
     public boolean answersOnLoopback() {
         return !anywhere.isEmpty() || atAddress.keySet().stream().anyMatch(key -> key.startsWith("127."));
     }
@@ -27,18 +29,23 @@ public record HostPortMap(SortedMap<String, String> anywhere, SortedMap<String, 
      *
      * @param forwardings in the order of their pods' starts
      */
-    public static HostPortMap of(Collection<Forwarding> forwardings) {
+    public static HostPortMap of(IpFamily family, Collection<Forwarding> forwardings) {
         SortedMap<String, String> anywhere = new TreeMap<>();
         SortedMap<String, String> atAddress = new TreeMap<>();
         for (Forwarding forwarding : forwardings) {
+            Optional<IpAddress> pod = forwarding.address(family);
+            if (pod.isEmpty()) {
+                continue;
+            }
+            IpAddress any = family.everything().base();
             for (HostPort port : forwarding.ports()) {
-                String target = forwarding.address() + " . " + port.podPort();
+                String target = pod.get() + " . " + port.podPort();
                 String key = port.protocol() + " . " + port.hostPort();
-                if (port.hostAddress().isEmpty() || port.hostAddress().equals("0.0.0.0")) {
+                IpAddress at = port.hostAddress().isEmpty() ? any : IpAddress.parse(port.hostAddress());
+                if (at.equals(any)) {
                     anywhere.put(key, target);
-                } else if (IpAddress.readV4(port.hostAddress()).isPresent()) {
-                    // Pods have no IPv6 addresses, so the others have no target.
-                    atAddress.put(port.hostAddress() + " . " + key, target);
+                } else if (IpFamily.of(at) == family) {
+                    atAddress.put(at + " . " + key, target);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.troupe.service.plan;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,35 +14,20 @@ public final class NftablesScript {
     /** The table; these scripts change nothing outside it. */
     public static final String NAME = "troupe";
 
-    /** Fails if the table does not exist; changes nothing. */
-    public static final String PROBE = "list chain ip " + NAME + " services\n";
-
     private static final String ANYWHERE = "host_ports";
     private static final String AT_ADDRESS = "host_ports_of_address";
     private static final String HAIRPINS = "hairpins";
 
-    private NftablesScript() {}
-
-    /** Creates the table, or makes an older one equal to it. */
-    public static String full(MasqueradeConfig policy, HostPortMap ports) {
-        return """
-            table ip %1$s {
-            }
-            delete table ip %1$s
-            table ip %1$s {
+    private static final String TABLE = """
+            table $ip %1$s {
             %2$s
               chain services {
-                ip daddr . ip protocol . th dport vmap @%3$s
-                ip daddr != 127.0.0.0/8 fib daddr type local ip protocol . th dport vmap @%4$s
+                $ip daddr . $protocol . th dport vmap @%3$s
+                $ip daddr != $loopback fib daddr type local $protocol . th dport vmap @%4$s
               }
-              chain martians {
-                type filter hook prerouting priority raw; policy accept;
-                iifname != "lo" ip daddr 127.0.0.0/8 drop
-                iifname != "lo" ip saddr 127.0.0.0/8 drop
-              }
-              chain to_pods {
-                dnat ip to ip daddr . ip protocol . th dport map @%5$s
-                dnat ip to ip protocol . th dport map @%6$s
+            %13$s  chain to_pods {
+                dnat $ip to $ip daddr . $protocol . th dport map @%5$s
+                dnat $ip to $protocol . th dport map @%6$s
               }
               chain prerouting {
                 type nat hook prerouting priority dstnat; policy accept;
@@ -51,14 +37,13 @@ public final class NftablesScript {
               chain output {
                 type nat hook output priority -100; policy accept;
                 jump services
-                fib daddr type local goto to_pods
+                %14$sfib daddr type local goto to_pods
               }
               chain postrouting {
                 type nat hook postrouting priority srcnat; policy accept;
                 meta mark and %7$s != 0 masquerade
                 ct status dnat %8$s masquerade
-                oifname != "lo" ip saddr 127.0.0.0/8 masquerade
-                ip saddr %12$s ip daddr != { %9$s } masquerade
+            %15$s    $ip saddr %12$s $ip daddr != { %9$s } masquerade
               }
               chain refusal {
                 meta l4proto tcp reject with tcp reset
@@ -66,10 +51,39 @@ public final class NftablesScript {
               }
               chain received {
                 type filter hook input priority filter; policy accept;
-                ct state new ip daddr @%10$s meta l4proto { tcp, udp, sctp } goto refusal
+                ct state new $ip daddr @%10$s meta l4proto { tcp, udp, sctp } goto refusal
               }
             %11$s}
-            """.formatted(
+            """;
+
+    private static final String MARTIANS = """
+              chain martians {
+                type filter hook prerouting priority raw; policy accept;
+                iifname != "lo" $ip daddr $loopback drop
+                iifname != "lo" $ip saddr $loopback drop
+              }
+            """;
+
+    private NftablesScript() {}
+
+    /** Fails if the table does not exist; changes nothing. */
+    public static String probe(IpFamily family) {
+        return "list chain " + table(family) + " services\n";
+    }
+
+    /** The table's name in commands. */
+    static String table(IpFamily family) {
+        return NftFamily.of(family).ip() + " " + NAME;
+    }
+
+    /** Creates the table, or makes an older one equal to it. */
+    public static String full(MasqueradeConfig policy, HostPortMap ports) {
+        NftFamily nft = NftFamily.of(policy.family());
+        // Only IPv4 can route loopback addresses to pods. In IPv6 the kernel drops them on other devices itself.
+        boolean loopback = policy.family() == IpFamily.V4;
+        return remove(policy.family())
+                + nft.fill(
+                        TABLE,
                         NAME,
                         declarations(policy, ports),
                         ServiceTable.ADDRESSES,
@@ -78,17 +92,32 @@ public final class NftablesScript {
                         ANYWHERE,
                         ServiceTable.MARK,
                         shortWays(policy),
-                        networks(policy),
+                        joined(podNetworks(policy)) + ", " + nft.linkOnly(),
                         ServiceTable.BALANCERS,
                         refusals(policy),
-                        policy.podSubnet());
+                        policy.podSubnet(),
+                        loopback ? nft.fill(MARTIANS) : "",
+                        loopback ? "" : nft.fill("$ip daddr != $loopback "),
+                        loopback ? nft.fill("    oifname != \"lo\" $ip saddr $loopback masquerade\n") : "");
     }
 
-    /** Translated packets whose replies would bypass the rules if they kept their source address. */
+    /**
+     * Translated packets whose replies would bypass the rules if they kept their source address. With br_netfilter these
+     * are only those of a pod that has reached itself.
+     */
     private static String shortWays(MasqueradeConfig policy) {
-        return policy.bridgeShown()
-                ? "ip saddr . ip daddr @" + HAIRPINS
-                : "ip saddr %1$s ip daddr %1$s".formatted(policy.podSubnet());
+        NftFamily nft = NftFamily.of(policy.family());
+        if (!policy.bridgeShown()) {
+            return nft.fill("$ip saddr %1$s $ip daddr %1$s", policy.podSubnet());
+        }
+        String note =
+                listsHairpins(policy) ? "" : "$ip saddr %2$s $ip daddr %2$s update @%1$s { $ip saddr . $ip saddr } ";
+        return nft.fill(note + "$ip saddr . $ip daddr @%1$s", HAIRPINS, policy.podSubnet());
+    }
+
+    /** An IPv6 subnet has too many addresses to list, so there the rule adds the pair of each sender before it looks. */
+    private static boolean listsHairpins(MasqueradeConfig policy) {
+        return policy.family() == IpFamily.V4;
     }
 
     /** A pod that has reached itself: no rule can compare a packet's two addresses, so each pair is an element. */
@@ -97,91 +126,95 @@ public final class NftablesScript {
             return "";
         }
         IpNetwork pods = policy.podSubnet();
-        String pairs = LongStream.range(0, pods.size())
-                .mapToObj(pods::address)
-                .map(address -> address + " . " + address)
-                .collect(Collectors.joining(", "));
-        return """
+        String content = listsHairpins(policy)
+                ? LongStream.range(0, pods.size())
+                        .mapToObj(pods::address)
+                        .map(address -> address + " . " + address)
+                        .collect(Collectors.joining(", ", "elements = { ", " }"))
+                : "flags dynamic,timeout; timeout 1m; size 65535";
+        return NftFamily.of(policy.family()).fill("""
               set %s {
-                type ipv4_addr . ipv4_addr
-                elements = { %s }
+                type $address . $address
+                %s
               }
-            """.formatted(HAIRPINS, pairs).indent(2);
+            """, HAIRPINS, content).indent(2);
     }
 
     /** The maps and sets that the chains use. */
     private static String declarations(MasqueradeConfig policy, HostPortMap ports) {
-        return """
+        NftFamily nft = NftFamily.of(policy.family());
+        return nft.fill(
+                """
               map %1$s {
-                type inet_proto . inet_service : ipv4_addr . inet_service
+                type inet_proto . inet_service : $address . inet_service
             %2$s  }
               map %3$s {
-                type ipv4_addr . inet_proto . inet_service : ipv4_addr . inet_service
+                type $address . inet_proto . inet_service : $address . inet_service
             %4$s  }
               map %5$s {
-                type ipv4_addr . inet_proto . inet_service : verdict
+                type $address . inet_proto . inet_service : verdict
               }
               map %6$s {
                 type inet_proto . inet_service : verdict
               }
             %7$s  set %8$s {
-                type ipv4_addr
+                type $address
               }
               set %9$s {
-                type ipv4_addr
+                type $address
                 flags interval
                 elements = { %10$s }
               }
               set %12$s {
-                type ipv4_addr
+                type $address
                 flags interval
                 elements = { %13$s }
               }
             %11$s\
-            """.formatted(
-                        ANYWHERE,
-                        declared(ports.anywhere()),
-                        AT_ADDRESS,
-                        declared(ports.atAddress()),
-                        ServiceTable.ADDRESSES,
-                        ServiceTable.NODE_PORTS,
-                        backends(),
-                        ServiceTable.BALANCERS,
-                        ServiceTable.POD_NETWORKS,
-                        joined(podNetworks(policy)),
-                        hairpins(policy),
-                        ServiceTable.OWN_PODS,
-                        policy.podSubnet());
+            """,
+                ANYWHERE,
+                declared(ports.anywhere()),
+                AT_ADDRESS,
+                declared(ports.atAddress()),
+                ServiceTable.ADDRESSES,
+                ServiceTable.NODE_PORTS,
+                backends(nft),
+                ServiceTable.BALANCERS,
+                ServiceTable.POD_NETWORKS,
+                joined(podNetworks(policy)),
+                hairpins(policy),
+                ServiceTable.OWN_PODS,
+                policy.podSubnet());
     }
 
     /** The backend for each number, by a packet's destination: one map for each protocol, as the type requires. */
-    private static String backends() {
+    private static String backends(NftFamily nft) {
         StringBuilder maps = new StringBuilder();
         for (String protocol : ServiceTable.PROTOCOLS) {
-            maps.append("""
+            maps.append(nft.fill("""
                   map %1$s_%3$s {
-                    typeof ip daddr . %3$s dport . numgen random mod 65536 : ip daddr . %3$s dport
+                    typeof $ip daddr . %3$s dport . numgen random mod 65536 : $ip daddr . %3$s dport
                   }
                   map %2$s_%3$s {
-                    typeof %3$s dport . numgen random mod 65536 : ip daddr . %3$s dport
+                    typeof %3$s dport . numgen random mod 65536 : $ip daddr . %3$s dport
                   }
-                """.formatted(ServiceTable.BACKENDS, ServiceTable.NODE_BACKENDS, protocol)
+                """, ServiceTable.BACKENDS, ServiceTable.NODE_BACKENDS, protocol)
                     .indent(2));
         }
         return maps.toString();
     }
 
     /** The script that turns the maps of one into those of the other; empty if they are equal. */
-    public static String delta(HostPortMap from, HostPortMap to) {
+    public static String delta(IpFamily family, HostPortMap from, HostPortMap to) {
         List<String> lines = new ArrayList<>();
-        delta(ANYWHERE, from.anywhere(), to.anywhere(), lines);
-        delta(AT_ADDRESS, from.atAddress(), to.atAddress(), lines);
+        delta(table(family) + " " + ANYWHERE, from.anywhere(), to.anywhere(), lines);
+        delta(table(family) + " " + AT_ADDRESS, from.atAddress(), to.atAddress(), lines);
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     /** Deletes the table; harmless if there is none. */
-    public static String remove() {
-        return "table ip " + NAME + " {\n}\ndelete table ip " + NAME + "\n";
+    public static String remove(IpFamily family) {
+        return NftFamily.of(family).removal(NAME);
     }
 
     private static void delta(
@@ -189,10 +222,10 @@ public final class NftablesScript {
         List<String> gone = elements(from, to);
         List<String> fresh = elements(to, from);
         if (!gone.isEmpty()) {
-            lines.add("delete element ip " + NAME + " " + map + " { " + String.join(", ", gone) + " }");
+            lines.add("delete element " + map + " { " + String.join(", ", gone) + " }");
         }
         if (!fresh.isEmpty()) {
-            lines.add("add element ip " + NAME + " " + map + " { " + String.join(", ", fresh) + " }");
+            lines.add("add element " + map + " { " + String.join(", ", fresh) + " }");
         }
     }
 
@@ -219,19 +252,21 @@ public final class NftablesScript {
 
     /** Connections to cluster IPs that are unused or have no backends are rejected at once. */
     private static String refusals(MasqueradeConfig policy) {
-        if (policy.serviceNetwork() == null) {
+        List<IpNetwork> ranges = policy.serviceNetworks();
+        if (ranges.isEmpty()) {
             return "";
         }
-        return """
+        return NftFamily.of(policy.family())
+                .fill("""
               chain forward {
                 type filter hook forward priority filter; policy accept;
-                ct state new ip daddr %1$s goto refusal
+                ct state new $ip daddr %1$s goto refusal
               }
               chain sent {
                 type filter hook output priority filter; policy accept;
-                ct state new ip daddr %1$s fib daddr type != local goto refusal
+                ct state new $ip daddr %1$s fib daddr type != local goto refusal
               }
-            """.formatted(policy.serviceNetwork());
+            """, ranges.size() == 1 ? ranges.getFirst() : "{ " + joined(ranges) + " }");
     }
 
     private static String joined(List<IpNetwork> networks) {
@@ -240,10 +275,5 @@ public final class NftablesScript {
 
     private static List<IpNetwork> podNetworks(MasqueradeConfig policy) {
         return policy.podNetworks().isEmpty() ? List.of(policy.podSubnet()) : policy.podNetworks();
-    }
-
-    private static String networks(MasqueradeConfig policy) {
-        // Multicast packets must keep their source address too.
-        return joined(podNetworks(policy)) + ", 224.0.0.0/4";
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.service.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
@@ -13,13 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * One port of a Service, as a node forwards it.
+ * One port of a Service in one address family, as a node forwards it.
  *
  * @param service {@code namespace/name}
  * @param protocol tcp, udp or sctp
- * @param clusterIp the Service's address, of IPv4
+ * @param clusterIp the Service's address in that family
  * @param port at that address
  * @param internalLocal whether clients in the cluster only reach backends on their own node
  * @param outside how clients reach it from outside the cluster
@@ -54,7 +56,6 @@ public record ServicePort(
         }
 
         public Backend {
-            requireV4(address);
             requirePort(port);
         }
 
@@ -90,9 +91,15 @@ public record ServicePort(
 
     public ServicePort {
         requireProtocol(protocol);
-        requireV4(clusterIp);
         requirePort(port);
         backends = List.copyOf(backends);
+        Stream.of(backends.stream().map(Backend::address).toList(), outside.addresses(), outside.balancers())
+                .flatMap(List::stream)
+                .forEach(address -> requireFamily(IpFamily.of(clusterIp), address));
+    }
+
+    public IpFamily family() {
+        return IpFamily.of(clusterIp);
     }
 
     /** @throws IllegalArgumentException unless it is a protocol with ports, in lower case */
@@ -109,14 +116,14 @@ public record ServicePort(
         }
     }
 
-    private static void requireV4(IpAddress address) {
-        if (!address.isV4()) {
-            throw new IllegalArgumentException("not an IPv4 address: " + address);
+    private static void requireFamily(IpFamily family, IpAddress address) {
+        if (IpFamily.of(address) != family) {
+            throw new IllegalArgumentException("not an " + family.apiName() + " address: " + address);
         }
     }
 
     /**
-     * The ports of a Service that a node balances.
+     * The ports of a Service that a node balances in one family; none if it has no cluster IP of that family.
      *
      * @throws IllegalArgumentException if no rule can express the Service
      * @param service the Service object
@@ -125,34 +132,57 @@ public record ServicePort(
      * @param unreachable machines whose endpoints are left out, unless a port has no others
      */
     public static List<ServicePort> of(
-            JsonNode service, Collection<? extends JsonNode> slices, Place place, Set<PeerMachine> unreachable) {
-        List<ServicePort> ports = new ArrayList<>();
-        if (ServiceSpecs.isBalanced(service) && !ServiceSpecs.clusterIp(service).isEmpty()) {
-            for (JsonNode port : service.at("/spec/ports")) {
-                ports.add(of(
-                        service,
-                        port,
-                        ReachableEndpoints.choose(slices, unreachable, some -> backends(port, some, place))));
-            }
+            IpFamily family,
+            JsonNode service,
+            Collection<? extends JsonNode> slices,
+            Place place,
+            Set<PeerMachine> unreachable) {
+        if (!ServiceSpecs.isBalanced(service) || ServiceSpecs.clusterIp(service).isEmpty()) {
+            return List.of();
         }
+        List<ServicePort> ports = new ArrayList<>();
+        List<? extends JsonNode> own = slices.stream()
+                .filter(slice -> ServiceSpecs.isBalancedSlice(slice, family))
+                .toList();
+        clusterIp(family, service.path("spec")).ifPresent(clusterIp -> {
+            for (JsonNode port : service.at("/spec/ports")) {
+                List<Backend> backends =
+                        ReachableEndpoints.choose(own, unreachable, some -> backends(family, port, some, place));
+                ports.add(of(service, clusterIp, port, backends));
+            }
+        });
         return ports;
     }
 
-    private static ServicePort of(JsonNode service, JsonNode port, List<Backend> backends) {
+    private static Optional<IpAddress> clusterIp(IpFamily family, JsonNode spec) {
+        return Stream.concat(Stream.of(Json.text(spec, "clusterIP")), Json.texts(spec.path("clusterIPs")).stream())
+                .map(IpAddress::parse)
+                .filter(address -> IpFamily.of(address) == family)
+                .findFirst();
+    }
+
+    private static Optional<IpAddress> read(IpFamily family, String text) {
+        return IpAddress.read(text).filter(address -> IpFamily.of(address) == family);
+    }
+
+    private static ServicePort of(JsonNode service, IpAddress clusterIp, JsonNode port, List<Backend> backends) {
+        IpFamily family = IpFamily.of(clusterIp);
         JsonNode spec = service.path("spec");
         boolean sticky = Json.text(spec, "sessionAffinity").equals("ClientIP");
         Outside outside = new Outside(
                 ServiceSpecs.hasNodePorts(service) ? port.path("nodePort").asInt() : 0,
                 Json.text(spec, "externalTrafficPolicy").equals("Local"),
                 Json.texts(spec.path("externalIPs")).stream()
-                        .flatMap(address -> IpAddress.readV4(address).stream())
+                        .flatMap(address -> read(family, address).stream())
                         .toList(),
-                ServiceSpecs.balancers(service),
+                ServiceSpecs.balancers(service).stream()
+                        .filter(address -> IpFamily.of(address) == family)
+                        .toList(),
                 sources(service));
         return new ServicePort(
                 ServiceSpecs.name(service),
                 Json.text(port, "protocol").toLowerCase(Locale.ROOT),
-                IpAddress.parse(Json.text(spec, "clusterIP")),
+                clusterIp,
                 port.path("port").asInt(),
                 Json.text(spec, "internalTrafficPolicy").equals("Local"),
                 outside,
@@ -179,22 +209,23 @@ public record ServicePort(
     }
 
     /** The ready ones, and those that still serve while they terminate. */
-    private static List<Backend> backends(JsonNode port, Collection<? extends JsonNode> slices, Place place) {
+    private static List<Backend> backends(
+            IpFamily family, JsonNode port, Collection<? extends JsonNode> slices, Place place) {
         Set<JsonNode> preferred = Set.copyOf(place.preferred(slices.stream()
-                .filter(slice -> ServiceSpecs.isBalancedSlice(slice) && target(port, slice) != 0)
+                .filter(slice -> target(port, slice) != 0)
                 .flatMap(slice -> slice.path("endpoints").valueStream())
                 .filter(endpoint -> endpoint.at("/conditions/ready").asBoolean(true))
                 .toList()));
         TreeSet<Backend> ready = new TreeSet<>();
         TreeSet<Backend> ending = new TreeSet<>();
         for (JsonNode slice : slices) {
-            int target = ServiceSpecs.isBalancedSlice(slice) ? target(port, slice) : 0;
+            int target = target(port, slice);
             if (target == 0) {
                 continue;
             }
             for (JsonNode endpoint : slice.path("endpoints")) {
                 Optional<IpAddress> address =
-                        IpAddress.readV4(endpoint.path("addresses").path(0).asText());
+                        read(family, endpoint.path("addresses").path(0).asText());
                 if (address.isEmpty()) {
                     continue;
                 }
@@ -245,7 +276,9 @@ public record ServicePort(
         return backends(false).stream()
                 .map(backend -> {
                     IpAddress machine = machines.get(backend.node());
-                    return machine == null ? backend : new Backend(machine, outside.nodePort(), false);
+                    return machine == null || IpFamily.of(machine) != family()
+                            ? backend
+                            : new Backend(machine, outside.nodePort(), false);
                 })
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.troupe.service.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
@@ -29,9 +30,9 @@ public final class ServiceSpecs {
         return NOT_OURS.stream().noneMatch(ObjectMetaView.of(service).labels()::containsKey);
     }
 
-    /** Whether nodes send connections to the endpoints of an EndpointSlice. */
-    public static boolean isBalancedSlice(JsonNode slice) {
-        return Json.text(slice, "addressType").equals("IPv4")
+    /** Whether nodes send connections of a family to the endpoints of an EndpointSlice. */
+    public static boolean isBalancedSlice(JsonNode slice, IpFamily family) {
+        return Json.text(slice, "addressType").equals(family.apiName())
                 && !ObjectMetaView.of(slice).labels().containsKey(HEADLESS_LABEL);
     }
 
@@ -99,7 +100,7 @@ public final class ServiceSpecs {
             for (JsonNode ingress : service.at("/status/loadBalancer/ingress")) {
                 // A load balancer that is a proxy itself sends packets to node ports.
                 if (!Json.text(ingress, "ipMode").equals("Proxy")) {
-                    IpAddress.readV4(Json.text(ingress, "ip")).ifPresent(addresses::add);
+                    IpAddress.read(Json.text(ingress, "ip")).ifPresent(addresses::add);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.troupe.service.plan;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.service.plan.ServicePort.Backend;
 import dev.troupe.service.plan.ServicePort.Outside;
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a node's table for one Service, or for several. Maps find the backend of a packet, so the cost does
+ * The content of a node's table of one family for one Service, or for several. Maps find the backend of a packet, so the cost does
  * not depend on the number of Services: the first map has the number of backends, and a chain for that number, which
  * all Services share, selects one of them from the second map. So a change of a Service only changes elements. Only
  * rare features have their own chains: session affinity, restricted clients, and a local policy for outside traffic.
@@ -60,7 +61,6 @@ public record ServiceTable(
     /** The bit of a packet's mark that means: the reply must return through this node. */
     static final String MARK = "0x4000";
 
-    private static final String TABLE = "ip " + NftablesScript.NAME + " ";
     private static final String GOTO = "goto ";
     private static final String MARKING = "meta mark set meta mark or " + MARK;
     private static final int ID_BYTES = 10;
@@ -152,7 +152,12 @@ public record ServiceTable(
         remember(port, null, outside.nodePort(), ofNode);
         remember(port, null, outside.nodePort(), port.backends(false));
         return locally(
-                "y_" + id, among("h_", port, id, ofNode), OWN_PODS, among("c_", port, id, port.backends(false)), chain);
+                port,
+                "y_" + id,
+                among("h_", port, id, ofNode),
+                OWN_PODS,
+                among("c_", port, id, port.backends(false)),
+                chain);
     }
 
     /**
@@ -161,12 +166,13 @@ public record ServiceTable(
      * @param pods the set of the addresses that count as pods
      * @param forOthers empty if this node has no backend
      */
-    private String locally(String name, String forNode, String pods, String forPods, String forOthers) {
+    private String locally(
+            ServicePort port, String name, String forNode, String pods, String forPods, String forOthers) {
         chains.put(
                 name,
                 List.of(
                         "fib saddr type local " + MARKING + " goto " + forNode,
-                        "ip saddr @" + pods + " goto " + forPods,
+                        source(port) + " @" + pods + " goto " + forPods,
                         forOthers.isEmpty() ? "drop" : GOTO + forOthers));
         return name;
     }
@@ -189,8 +195,8 @@ public record ServiceTable(
             if (!outside.sources().isEmpty()) {
                 List<String> allowed = new ArrayList<>();
                 for (IpNetwork source : outside.sources()) {
-                    if (source.base().isV4()) {
-                        allowed.add("ip saddr " + source + " goto " + chain);
+                    if (IpFamily.of(source) == port.family()) {
+                        allowed.add(source(port) + " " + source + " goto " + chain);
                     }
                 }
                 allowed.add("drop");
@@ -212,7 +218,7 @@ public record ServiceTable(
         remember(port, address, port.port(), here);
         String anywhere = among("c_", port, id, all);
         String forOthers = here.isEmpty() ? "" : choose("o_", port, id, address, false, here);
-        return locally("x_" + id, anywhere, POD_NETWORKS, anywhere, forOthers);
+        return locally(port, "x_" + id, anywhere, POD_NETWORKS, anywhere, forOthers);
     }
 
     /**
@@ -259,13 +265,20 @@ public record ServiceTable(
         }
     }
 
+    private static String source(ServicePort port) {
+        return NftFamily.of(port.family()).ip() + " saddr";
+    }
+
+    private static String translate(ServicePort port) {
+        return NftFamily.of(port.family()).fill("meta l4proto %s dnat $ip to ", port.protocol());
+    }
+
     private static String anyOf(ServicePort port, List<Backend> backends) {
         List<String> choices = new ArrayList<>();
         for (Backend backend : backends) {
             choices.add(choices.size() + " : " + backend.address() + " . " + backend.port());
         }
-        return "meta l4proto " + port.protocol() + " dnat ip to numgen random mod " + backends.size() + " map { "
-                + String.join(", ", choices) + " }";
+        return translate(port) + "numgen random mod " + backends.size() + " map { " + String.join(", ", choices) + " }";
     }
 
     /** A Service's own chain with session affinity. */
@@ -283,99 +296,14 @@ public record ServiceTable(
             chains.put(
                     "e_" + own,
                     List.of(
-                            "update @" + clients + " { ip saddr }",
-                            "meta l4proto " + port.protocol() + " dnat ip to " + backend.address() + ":"
-                                    + backend.port()));
-            rules.add("ip saddr @" + clients + " goto e_" + own);
+                            "update @" + clients + " { " + source(port) + " }",
+                            translate(port) + NftFamily.target(backend.address(), backend.port())));
+            rules.add(source(port) + " @" + clients + " goto e_" + own);
             first.add(first.size() + " : goto e_" + own);
         }
         rules.add("numgen random mod " + backends.size() + " vmap { " + String.join(", ", first) + " }");
         chains.put(name, rules);
         return name;
-    }
-
-    /**
-     * The script that turns one into the other, as one transaction: it contains the differences only, and is empty if
-     * there are none. Shared chains must exist.
-     */
-    public static String delta(ServiceTable from, ServiceTable to) {
-        List<String> lines = new ArrayList<>();
-        elements("delete", ADDRESSES, from.addresses, to.addresses, lines);
-        elements("delete", NODE_PORTS, from.nodePorts, to.nodePorts, lines);
-        backends("delete", BACKENDS, from.backends, to.backends, lines);
-        backends("delete", NODE_BACKENDS, from.nodeBackends, to.nodeBackends, lines);
-        members("delete", from.balancers, to.balancers, lines);
-        to.stays.forEach((set, seconds) -> {
-            if (!from.stays.containsKey(set)) {
-                lines.add("add set " + TABLE + set + " { type ipv4_addr; flags dynamic,timeout; timeout " + seconds
-                        + "s; size 65535; }");
-            }
-        });
-        to.chains.keySet().stream()
-                .filter(chain -> !from.chains.containsKey(chain))
-                .forEach(chain -> lines.add("add chain " + TABLE + chain));
-        from.chains.forEach((chain, rules) -> {
-            if (!rules.equals(to.chains.get(chain))) {
-                lines.add("flush chain " + TABLE + chain);
-            }
-        });
-        to.chains.forEach((chain, rules) -> {
-            if (!rules.equals(from.chains.get(chain))) {
-                rules.forEach(rule -> lines.add("add rule " + TABLE + chain + " " + rule));
-            }
-        });
-        members("add", to.balancers, from.balancers, lines);
-        backends("add", BACKENDS, to.backends, from.backends, lines);
-        backends("add", NODE_BACKENDS, to.nodeBackends, from.nodeBackends, lines);
-        elements("add", ADDRESSES, to.addresses, from.addresses, lines);
-        elements("add", NODE_PORTS, to.nodePorts, from.nodePorts, lines);
-        from.chains.keySet().stream()
-                .filter(chain -> !to.chains.containsKey(chain))
-                .forEach(chain -> lines.add("delete chain " + TABLE + chain));
-        from.stays.keySet().stream()
-                .filter(set -> !to.stays.containsKey(set))
-                .forEach(set -> lines.add("delete set " + TABLE + set));
-        return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
-    }
-
-    /** One line for all elements that only {@code some} has, or has with another value. */
-    private static void elements(
-            String verb, String map, Map<String, String> some, Map<String, String> others, List<String> lines) {
-        List<String> elements = some.entrySet().stream()
-                .filter(entry -> !entry.getValue().equals(others.get(entry.getKey())))
-                .map(entry -> verb.equals("add") ? entry.getKey() + " : " + entry.getValue() : entry.getKey())
-                .toList();
-        if (!elements.isEmpty()) {
-            lines.add(verb + " element " + TABLE + map + " { " + String.join(", ", elements) + " }");
-        }
-    }
-
-    /** Each protocol has its own map of backends, whose keys do not contain the protocol. */
-    private static void backends(
-            String verb, String map, Map<String, String> some, Map<String, String> others, List<String> lines) {
-        for (String protocol : PROTOCOLS) {
-            elements(verb, map + "_" + protocol, of(protocol, some), of(protocol, others), lines);
-        }
-    }
-
-    private static SortedMap<String, String> of(String protocol, Map<String, String> backends) {
-        SortedMap<String, String> found = new TreeMap<>();
-        backends.forEach((key, backend) -> {
-            if (key.startsWith(protocol + " . ")) {
-                found.put(key.substring(protocol.length() + 3), backend);
-            } else if (key.contains(" . " + protocol + " . ")) {
-                found.put(key.replace(" . " + protocol, ""), backend);
-            }
-        });
-        return found;
-    }
-
-    private static void members(String verb, SortedSet<String> some, SortedSet<String> others, List<String> lines) {
-        SortedSet<String> members = new TreeSet<>(some);
-        members.removeAll(others);
-        if (!members.isEmpty()) {
-            lines.add(verb + " element " + TABLE + BALANCERS + " { " + String.join(", ", members) + " }");
-        }
     }
 
     /** The names of chains must be short; a collision would mix up two Services. */

@@ -1,5 +1,6 @@
 package dev.troupe.service.plan;
 
+import dev.troupe.api.IpFamily;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,13 @@ public final class ServiceTables {
     private final Map<String, ServiceTable> wanted = new LinkedHashMap<>();
     private final Map<String, SequencedSet<String>> claimants = new HashMap<>();
     private final Set<BackendSelectionChain> made = new HashSet<>();
+    private final IpFamily family;
+    private final ServiceTableScript script;
+
+    public ServiceTables(IpFamily family) {
+        this.family = family;
+        this.script = new ServiceTableScript(family);
+    }
 
     /**
      * The result of a change.
@@ -41,14 +49,14 @@ public final class ServiceTables {
         ServiceTable before = effective(concerned);
         changes.forEach(this::replace);
         ServiceTable after = effective(concerned);
-        return new Step(before, after, chains(after) + ServiceTable.delta(before, after));
+        return new Step(before, after, chains(after) + script.delta(before, after));
     }
 
     /** Creates missing shared chains; they are never deleted, since they are few. */
     private String chains(ServiceTable table) {
         return table.choices().stream()
                 .filter(made::add)
-                .map(BackendSelectionChain::script)
+                .map(chain -> chain.script(family))
                 .collect(Collectors.joining());
     }
 
@@ -56,7 +64,7 @@ public final class ServiceTables {
     public String fill() {
         made.clear();
         ServiceTable all = all();
-        return chains(all) + ServiceTable.delta(ServiceTable.EMPTY, all);
+        return chains(all) + script.delta(ServiceTable.EMPTY, all);
     }
 
     private void replace(String service, ServiceTable table) {

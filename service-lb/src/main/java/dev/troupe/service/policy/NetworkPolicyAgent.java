@@ -30,7 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the node's table of policies in step with NetworkPolicies, pods and namespaces. Changes during a transaction go
+ * Keeps the node's tables of policies in step with NetworkPolicies, pods and namespaces. Changes during a transaction go
  * into the next one. Starting pods wait here until the table contains them.
  */
 public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgent.Command> {
@@ -47,7 +47,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     private final Map<ResourceKey, Long> revisions = new HashMap<>();
 
     /** Addresses by the uids of this node's pods, as the runtime has reported them. */
-    private final Map<String, String> admitted = new HashMap<>();
+    private final Map<String, List<String>> admitted = new HashMap<>();
 
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private boolean complete;
@@ -57,7 +57,8 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     /** Messages of this actor. */
     public sealed interface Command {}
 
-    record Admit(ResourceKey pod, String uid, String address, CompletableFuture<Void> done) implements Command {}
+    record Admit(ResourceKey pod, String uid, List<String> addresses, CompletableFuture<Void> done)
+            implements Command {}
 
     private record Changed(Change change) implements Command {}
 
@@ -177,7 +178,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         Optional<PolicyPod> read;
         try {
             read = PolicyPod.of(
-                    pod, parts.node(), admitted.getOrDefault(pod.header().uid(), ""));
+                    pod, parts.node(), admitted.getOrDefault(pod.header().uid(), List.of()));
         } catch (IllegalArgumentException odd) {
             parts.omissions().leftOut(title(pod), "is missing from the rules", odd);
             read = Optional.empty();
@@ -197,7 +198,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             admit.done().complete(null);
             return;
         }
-        admitted.put(admit.uid(), admit.address());
+        admitted.put(admit.uid(), admit.addresses());
         if (pod != null && pod.revision() >= revisions.getOrDefault(pod.key(), 0L)) {
             seen(pod);
         }

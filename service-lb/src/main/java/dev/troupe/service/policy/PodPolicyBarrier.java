@@ -2,6 +2,7 @@ package dev.troupe.service.policy;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.network.PodStartBarrier;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -19,9 +20,9 @@ public final class PodPolicyBarrier implements PodStartBarrier {
     }
 
     @Override
-    public CompletionStage<Void> admit(ResourceKey pod, String uid, String address) {
+    public CompletionStage<Void> admit(ResourceKey pod, String uid, List<String> addresses) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        agent.thenAccept(ready -> ready.tell(new NetworkPolicyAgent.Admit(pod, uid, address, done)));
+        agent.thenAccept(ready -> ready.tell(new NetworkPolicyAgent.Admit(pod, uid, List.copyOf(addresses), done)));
         return done.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
 import dev.troupe.protocol.network.HostPorts.HostPort;
@@ -48,7 +49,7 @@ class ITNftCommand {
         packets = new NftablesProxier(
                 new MasqueradeConfig(IpNetwork.parse("10.99.1.0/24"), List.of(IpNetwork.parse("10.99.0.0/16"))),
                 new NftCommand(List.of("ip", "netns", "exec", node)),
-                new ConntrackCommand(List.of("ip", "netns", "exec", node, "conntrack")),
+                new ConntrackCommand(IpFamily.V4, List.of("ip", "netns", "exec", node, "conntrack")),
                 () -> HostProgram.run(
                         "ip", "netns", "exec", node, "sysctl", "-qw", "net.ipv4.conf.pods0.route_localnet=1"));
         packets.replaceAll(List.of()).toCompletableFuture().join();
@@ -138,8 +139,8 @@ class ITNftCommand {
         assertThat(HostProgram.run("ip", "netns", "exec", node, "nft", "list", "ruleset"))
                 .containsOnlyOnce("hook postrouting");
         NftCommand nft = new NftCommand(List.of("ip", "netns", "exec", node));
-        nft.apply(NftablesScript.remove());
-        nft.apply(NftablesScript.remove());
+        nft.apply(NftablesScript.remove(IpFamily.V4));
+        nft.apply(NftablesScript.remove(IpFamily.V4));
         assertThat(HostProgram.run("ip", "netns", "exec", node, "nft", "list", "ruleset"))
                 .isBlank();
     }

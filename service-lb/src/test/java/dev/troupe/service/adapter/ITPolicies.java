@@ -205,7 +205,7 @@ class ITPolicies {
         tell((node, plan) -> {
             PolicyPod pod = Sketch.pod("default", name, address, labels, "ports: [{name: http, containerPort: 8081}]");
             plan.pod(new PolicyPod(
-                    pod.key(), pod.labels(), address, address.startsWith(node.subnet + "."), pod.ports()));
+                    pod.key(), pod.labels(), pod.addresses(), address.startsWith(node.subnet + "."), pod.ports()));
         });
     }
 

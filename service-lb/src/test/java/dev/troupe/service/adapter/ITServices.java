@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.plan.MasqueradeConfig;
@@ -159,7 +160,7 @@ class ITServices {
                         IpNetwork.parse("10.96.0.0/12"),
                         bridgeShown),
                 new NftCommand(List.of("ip", "netns", "exec", node)),
-                new ConntrackCommand(List.of("ip", "netns", "exec", node, "conntrack")),
+                new ConntrackCommand(IpFamily.V4, List.of("ip", "netns", "exec", node, "conntrack")),
                 () -> {});
         packets.replaceAll(List.of()).toCompletableFuture().join();
     }

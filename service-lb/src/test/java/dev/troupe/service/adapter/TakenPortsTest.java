@@ -3,6 +3,7 @@ package dev.troupe.service.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.service.adapter.PortHolders.Port;
 import dev.troupe.service.adapter.PortHolders.Protocol;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TakenPortsTest {
@@ -56,7 +58,8 @@ class TakenPortsTest {
         try (ServerSocket elsewhere = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.10"));
                 ServiceHealthServer health = new ServiceHealthServer(ADDRESS, taken)) {
             int port = elsewhere.getLocalPort();
-            assertThat(health.update("default/web", port, 1)).isTrue();
+            assertThat(health.update("default/web", port, Map.of(IpFamily.V4, 1)))
+                    .isTrue();
             HttpURLConnection asked = (HttpURLConnection)
                     URI.create("http://" + ADDRESS + ':' + port + '/').toURL().openConnection();
             assertThat(asked.getResponseCode()).isEqualTo(200);
@@ -69,11 +72,12 @@ class TakenPortsTest {
             ServerSocket other = new ServerSocket(0);
             int port = other.getLocalPort();
             try (other) {
-                assertThat(health.update("default/web", port, 1)).isFalse();
+                assertThat(health.update("default/web", port, Map.of(IpFamily.V4, 1)))
+                        .isFalse();
                 assertThat(taken.told()).startsWith("the health of Service default/web waits for " + ADDRESS);
             }
             // A test that runs at the same time may get the port first, for a moment.
-            await().until(() -> health.update("default/web", port, 1));
+            await().until(() -> health.update("default/web", port, Map.of(IpFamily.V4, 1)));
             assertThat(taken.told()).isEmpty();
         }
     }

@@ -3,6 +3,7 @@ package dev.troupe.service.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
 import dev.troupe.protocol.network.HostPorts.HostPort;
@@ -47,7 +48,8 @@ class NftablesScriptTest {
     @Test
     void holdsEveryPortInOneOfTwoMaps() {
         String script = NftablesScript.full(
-                new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()), HostPortMap.of(List.of(WEB, DNS)));
+                new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()),
+                HostPortMap.of(IpFamily.V4, List.of(WEB, DNS)));
 
         assertThat(script)
                 .contains("elements = { tcp . 8080 : 10.244.1.7 . 80 }")
@@ -57,16 +59,17 @@ class NftablesScriptTest {
 
     @Test
     void aChangeTouchesOnlyItsElements() {
-        HostPortMap before = HostPortMap.of(List.of(WEB));
+        HostPortMap before = HostPortMap.of(IpFamily.V4, List.of(WEB));
         HostPortMap after = HostPortMap.of(
+                IpFamily.V4,
                 List.of(new Forwarding("web", "10.244.1.9", List.of(new HostPort("tcp", "", 8080, 80))), DNS));
 
-        assertThat(NftablesScript.delta(before, after)).isEqualTo("""
+        assertThat(NftablesScript.delta(IpFamily.V4, before, after)).isEqualTo("""
             delete element ip troupe host_ports { tcp . 8080 : 10.244.1.7 . 80 }
             add element ip troupe host_ports { tcp . 8080 : 10.244.1.9 . 80 }
             add element ip troupe host_ports_of_address { 192.0.2.1 . udp . 53 : 10.244.1.8 . 53 }
             """);
-        assertThat(NftablesScript.delta(after, after)).isEmpty();
+        assertThat(NftablesScript.delta(IpFamily.V4, after, after)).isEmpty();
     }
 
     /** The sandbox of the former pod may still exist. */
@@ -74,7 +77,7 @@ class NftablesScriptTest {
     void thePortLeadsToTheLaterPod() {
         Forwarding next = new Forwarding("next", "10.244.1.10", List.of(new HostPort("tcp", "0.0.0.0", 8080, 81)));
 
-        assertThat(HostPortMap.of(List.of(WEB, next)).anywhere())
+        assertThat(HostPortMap.of(IpFamily.V4, List.of(WEB, next)).anywhere())
                 .containsExactly(Map.entry("tcp . 8080", "10.244.1.10 . 81"));
     }
 

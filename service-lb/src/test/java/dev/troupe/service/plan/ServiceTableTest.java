@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ class ServiceTableTest {
     }
 
     private static ServiceTable table(JsonNode service, JsonNode... slices) {
-        return ServiceTable.of(ServicePort.of(service, List.of(slices), HERE, Set.of()));
+        return ServiceTable.of(ServicePort.of(IpFamily.V4, service, List.of(slices), HERE, Set.of()));
     }
 
     private static String chain(Map<String, String> elements, String key) {
@@ -68,7 +69,7 @@ class ServiceTableTest {
     }
 
     private static List<String> backends(JsonNode slice, PeerMachine... unreachable) {
-        return ServicePort.of(service("web", ""), List.of(slice), HERE, Set.of(unreachable))
+        return ServicePort.of(IpFamily.V4, service("web", ""), List.of(slice), HERE, Set.of(unreachable))
                 .getFirst()
                 .backends()
                 .stream()
@@ -138,8 +139,8 @@ class ServiceTableTest {
     void aNodeWhosePodsEndServesItsClientsButIsNotHealthy() {
         JsonNode slice =
                 slice("web", endpoint("10.17.1.8", "node-1", ENDING) + "," + endpoint("10.17.2.3", "node-2", READY));
-        List<ServicePort> ports =
-                ServicePort.of(service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), HERE, Set.of());
+        List<ServicePort> ports = ServicePort.of(
+                IpFamily.V4, service("web", "\"externalTrafficPolicy\": \"Local\","), List.of(slice), HERE, Set.of());
         assertThat(ServicePort.localBackends(ports)).isZero();
         assertThat(ServiceTable.of(ports).nodeBackends()).containsEntry("tcp . 30080 . 0", "10.17.1.8 . 8080");
         assertThat(ServiceTable.of(ports).backends().values()).containsExactly("10.17.2.3 . 8080");
@@ -157,7 +158,7 @@ class ServiceTableTest {
         JsonNode service = service("web", "");
         service.withObject("/metadata/annotations")
                 .put("service.beta.kubernetes.io/load-balancer-source-ranges", "10.1.0.0/16, 10.2.0.0/16");
-        assertThat(ServicePort.of(service, List.of(), HERE, Set.of())
+        assertThat(ServicePort.of(IpFamily.V4, service, List.of(), HERE, Set.of())
                         .getFirst()
                         .outside()
                         .sources())
@@ -197,8 +198,8 @@ class ServiceTableTest {
         String affinity = "\"sessionAffinity\": \"ClientIP\", \"sessionAffinityConfig\":"
                 + " {\"clientIP\": {\"timeoutSeconds\": %d}},";
         String backend = endpoint("10.17.1.2", "node-1", READY);
-        List<String> lines = ServiceTable.delta(
-                        table(affinity.formatted(60), backend), table(affinity.formatted(90), backend))
+        List<String> lines = new ServiceTableScript(IpFamily.V4)
+                .delta(table(affinity.formatted(60), backend), table(affinity.formatted(90), backend))
                 .lines()
                 .toList();
         assertThat(lines).first().asString().startsWith("add set ").contains("timeout 90s");
@@ -218,7 +219,7 @@ class ServiceTableTest {
                  "spec": {"type": "ClusterIP", "clusterIP": "10.96.0.8",
                           "ports": [{"name": "http", "protocol": "TCP", "port": 80}]}}
                 """);
-        ServiceTables tables = new ServiceTables();
+        ServiceTables tables = new ServiceTables(IpFamily.V4);
         ServiceTable otherTable = table(other, slice("other", endpoint("10.17.1.4", "node-1", READY)));
         tables.change(
                 Map.of("default/web", table("", endpoint("10.17.1.2", "node-1", READY)), "default/other", otherTable));
@@ -284,7 +285,7 @@ class ServiceTableTest {
         ServiceTable b = table(
                 ((ObjectNode) balanced("b", "")).without("status"),
                 slice("b", endpoint("10.17.1.3", "node-1", READY) + "," + endpoint("10.17.1.4", "node-1", READY)));
-        ServiceTables tables = new ServiceTables();
+        ServiceTables tables = new ServiceTables(IpFamily.V4);
         tables.change(Map.of("default/b", b));
         assertThat(tables.change(Map.of("default/a", a)).script())
                 .contains("add element ip troupe service_addresses { 10.0.0.240 . tcp . 80")
@@ -309,7 +310,7 @@ class ServiceTableTest {
                           "ports": [{"name": "http", "protocol": "UDP", "port": 53, "nodePort": 30053}]}}
                 """;
         JsonNode two = udp(endpoint("10.17.1.2", "node-1", READY), endpoint("10.17.1.3", "node-1", READY));
-        ServiceTables tables = new ServiceTables();
+        ServiceTables tables = new ServiceTables(IpFamily.V4);
         tables.change(Map.of("default/dns", table(Json.read(dns), two)));
         ServiceTables.Step step = tables.change(
                 Map.of("default/dns", table(Json.read(dns), udp(endpoint("10.17.1.3", "node-1", READY)))));

@@ -66,9 +66,9 @@ class NetworkPolicyAgentTest {
         }
     }
 
-    private CompletableFuture<Void> start(String address) {
+    private CompletableFuture<Void> start(String... addresses) {
         String uid = cluster.existing(POD).header().uid();
-        return gate.admit(POD, uid, address).toCompletableFuture();
+        return gate.admit(POD, uid, List.of(addresses)).toCompletableFuture();
     }
 
     @Test
@@ -103,7 +103,7 @@ class NetworkPolicyAgentTest {
                 .uid();
         begin();
         start("10.17.1.7").orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-        gate.admit(POD, uid, "10.17.1.8")
+        gate.admit(POD, uid, List.of("10.17.1.8"))
                 .toCompletableFuture()
                 .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
@@ -116,7 +116,8 @@ class NetworkPolicyAgentTest {
     void aPodThatHasGoneDoesNotWait() {
         begin();
         await().atMost(TIMEOUT).until(() -> !scripts.isEmpty());
-        CompletableFuture<Void> gone = gate.admit(POD, "uid", "10.17.1.7").toCompletableFuture();
+        CompletableFuture<Void> gone =
+                gate.admit(POD, "uid", List.of("10.17.1.7")).toCompletableFuture();
         await().atMost(TIMEOUT).until(gone::isDone);
         assertThat(gone).isCompleted();
     }

@@ -40,6 +40,14 @@ public final class PodStatusView {
         return Json.text(tree, "podIP");
     }
 
+    /** One address of each family; the first is {@link #podIP}. */
+    public List<String> podIPs() {
+        return tree.path("podIPs")
+                .valueStream()
+                .map(entry -> Json.text(entry, "ip"))
+                .toList();
+    }
+
     public String nominatedNodeName() {
         return Json.text(tree, "nominatedNodeName");
     }

@@ -1,7 +1,9 @@
 package dev.troupe.protocol.network;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -19,18 +21,29 @@ public interface HostPorts {
 
     /**
      * @param owner the id of the pod's sandbox
-     * @param address the pod's IPv4 address
+     * @param addresses the pod's, one of each family
      */
-    record Forwarding(String owner, String address, List<HostPort> ports) {
+    record Forwarding(String owner, List<IpAddress> addresses, List<HostPort> ports) {
         public Forwarding {
-            IpAddress.parseV4(address);
+            addresses = List.copyOf(addresses);
             ports = List.copyOf(ports);
+        }
+
+        /** For a pod with one address. */
+        public Forwarding(String owner, String address, List<HostPort> ports) {
+            this(owner, List.of(IpAddress.parse(address)), ports);
+        }
+
+        public Optional<IpAddress> address(IpFamily family) {
+            return addresses.stream()
+                    .filter(address -> IpFamily.of(address) == family)
+                    .findFirst();
         }
     }
 
     /**
      * @param protocol tcp, udp or sctp
-     * @param hostAddress one of the node's IP addresses; empty for all of them
+     * @param hostAddress one of the node's IP addresses; empty for all of them, {@code 0.0.0.0} or {@code ::} for all of one family
      * @param hostPort 1 to 65535
      * @param podPort 1 to 65535
      */

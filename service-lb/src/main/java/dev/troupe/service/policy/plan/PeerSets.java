@@ -46,7 +46,7 @@ final class PeerSets {
             if (selector.matchesNamespace(namespace, pods.labels(namespace))) {
                 for (PolicyPod pod : pods.in(namespace)) {
                     if (isMember(selector, pod)) {
-                        set.add(pod.address());
+                        set.add(table.address(pod));
                     }
                 }
             }
@@ -78,10 +78,10 @@ final class PeerSets {
                 if (selector.matchesNamespace(namespace, labels)) {
                     // Add first, then remove: an address that stays is not touched.
                     if (after != null && isMember(selector, after)) {
-                        set.add(after.address());
+                        set.add(table.address(after));
                     }
                     if (before != null && isMember(selector, before)) {
-                        set.remove(before.address());
+                        set.remove(table.address(before));
                     }
                 }
             });
@@ -97,9 +97,9 @@ final class PeerSets {
                 for (PolicyPod pod : pods.in(namespace)) {
                     if (isMember(selector, pod)) {
                         if (is) {
-                            set.add(pod.address());
+                            set.add(table.address(pod));
                         } else {
-                            set.remove(pod.address());
+                            set.remove(table.address(pod));
                         }
                     }
                 }
@@ -108,6 +108,6 @@ final class PeerSets {
     }
 
     private static boolean isMember(PeerSelector selector, PolicyPod pod) {
-        return !pod.address().isEmpty() && selector.pods().matches(pod.labels());
+        return selector.pods().matches(pod.labels());
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.service.policy.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -29,7 +30,7 @@ public record Policy(ResourceKey key, LabelSelector selector, Map<Direction, Lis
     /**
      * What a rule allows: one of the peers at one of the ports.
      *
-     * @param anyPeer whether all peers are allowed; peers of a kind that this network does not have are left out
+     * @param anyPeer whether all peers are allowed
      * @param ports empty for all ports and protocols
      */
     record Rule(boolean anyPeer, List<PolicyPeer> peers, List<PortMatch> ports) {
@@ -110,15 +111,13 @@ public record Policy(ResourceKey key, LabelSelector selector, Map<Direction, Lis
     private static void peer(String namespace, JsonNode peer, List<PolicyPeer> into) {
         JsonNode block = peer.path("ipBlock");
         if (block.isObject()) {
-            // Pods have IPv4 addresses only: other blocks match none of their packets.
             IpNetwork network = network(Json.text(block, "cidr"));
-            if (network.base().isV4()) {
-                into.add(new PolicyPeer.Block(
-                        network,
-                        Json.texts(block.path("except")).stream()
-                                .map(Policy::network)
-                                .toList()));
-            }
+            into.add(new PolicyPeer.Block(
+                    network,
+                    Json.texts(block.path("except")).stream()
+                            .map(Policy::network)
+                            .filter(IpFamily.of(network).everything()::contains)
+                            .toList()));
             return;
         }
         JsonNode pods = peer.path("podSelector");

@@ -9,7 +9,7 @@ sealed interface PolicyPeer {
     record Pods(PeerSelector selector) implements PolicyPeer {}
 
     /**
-     * IPv4 addresses.
+     * Addresses of one family.
      *
      * @param except excluded parts of the network
      */

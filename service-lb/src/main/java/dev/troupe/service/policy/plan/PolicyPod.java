@@ -14,24 +14,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A pod with a network of its own, as policies see it.
  *
  * @param key of the object
  * @param labels by which policies select it
- * @param address its IPv4 address; empty while it has none. Anything else is rejected
+ * @param addresses at most one of each family; empty while it has none
  * @param local whether it is on this node
  * @param ports the named ports of its containers
  */
 public record PolicyPod(
-        ResourceKey key, Map<String, String> labels, String address, boolean local, List<NamedPort> ports) {
+        ResourceKey key, Map<String, String> labels, List<IpAddress> addresses, boolean local, List<NamedPort> ports) {
     private static final int DNS_PORT = 53;
 
     public PolicyPod {
-        if (!address.isEmpty()) {
-            IpAddress.parseV4(address);
-        }
+        addresses = List.copyOf(addresses);
         labels = Map.copyOf(labels);
         ports = List.copyOf(ports);
     }
@@ -51,11 +50,11 @@ public record PolicyPod(
      * The DNS server, which is not a pod here but part of each node. Policies select it as in clusters where it is a
      * pod: by the labels of CoreDNS's pods.
      */
-    static PolicyPod dns(String address) {
+    static PolicyPod dns(IpAddress address) {
         return new PolicyPod(
                 new ResourceKey(Resources.PODS, "kube-system", "(dns)"),
                 Map.of("k8s-app", "kube-dns"),
-                address,
+                List.of(address),
                 false,
                 List.of(new NamedPort("udp", "dns", DNS_PORT), new NamedPort("tcp", "dns-tcp", DNS_PORT)));
     }
@@ -63,11 +62,11 @@ public record PolicyPod(
     /**
      * Reads a pod; empty if policies do not affect it: it has ended, or uses its node's network, or has no node yet.
      *
-     * @throws IllegalArgumentException if its address is invalid
+     * @throws IllegalArgumentException if one of its addresses is invalid
      * @param node this node's name
-     * @param admitted the address that its node has reported; empty to use that of its status
+     * @param admitted the addresses that its node has reported; empty to use those of its status
      */
-    public static Optional<PolicyPod> of(StoredObject object, String node, String admitted) {
+    public static Optional<PolicyPod> of(StoredObject object, String node, List<String> admitted) {
         String on = object.header().nodeName();
         if (on.isEmpty()) {
             return Optional.empty();
@@ -76,11 +75,16 @@ public record PolicyPod(
         if (pod.spec().hostNetwork() || pod.status().isFinished()) {
             return Optional.empty();
         }
-        String told = admitted.isEmpty() ? pod.status().podIP() : admitted;
+        Stream<String> told = admitted.isEmpty()
+                ? Stream.concat(Stream.of(pod.status().podIP()), pod.status().podIPs().stream())
+                : admitted.stream();
         return Optional.of(new PolicyPod(
                 object.key(),
                 object.header().labels(),
-                told.isEmpty() || !IpAddress.parse(told).isV4() ? "" : told,
+                told.filter(address -> !address.isEmpty())
+                        .map(IpAddress::parse)
+                        .distinct()
+                        .toList(),
                 on.equals(node),
                 ports(pod.spec())));
     }

@@ -1,6 +1,8 @@
 package dev.troupe.service.policy.plan;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.service.plan.NftFamily;
 import dev.troupe.service.policy.plan.Policy.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,11 +16,11 @@ final class PolicyRules {
     private PolicyRules() {}
 
     /** The rules of the policy's chain for one direction. */
-    static List<String> of(Policy policy, Direction direction) {
+    static List<String> of(IpFamily family, Policy policy, Direction direction) {
         LinkedHashSet<String> lines = new LinkedHashSet<>();
         for (Rule rule : policy.rules(direction)) {
-            List<String> ports = ports(rule);
-            for (String peer : peers(rule, direction)) {
+            List<String> ports = ports(family, rule);
+            for (String peer : peers(family, rule, direction)) {
                 for (String port : ports) {
                     lines.add(peer + port + "accept");
                 }
@@ -27,19 +29,22 @@ final class PolicyRules {
         return List.copyOf(lines);
     }
 
-    private static List<String> peers(Rule rule, Direction direction) {
+    private static List<String> peers(IpFamily family, Rule rule, Direction direction) {
         if (rule.anyPeer()) {
             return List.of("");
         }
-        String address = "ip " + direction.peerAddress;
+        String address = NftFamily.of(family).ip() + " " + direction.peerAddress;
         List<String> matches = new ArrayList<>();
         for (PolicyPeer peer : rule.peers()) {
+            if (peer instanceof PolicyPeer.Block block && IpFamily.of(block.network()) != family) {
+                continue;
+            }
             matches.add(
                     switch (peer) {
                         case PolicyPeer.Pods(PeerSelector selector) -> address + " @" + PeerSets.name(selector) + " ";
                         case PolicyPeer.Block(IpNetwork network, List<IpNetwork> except) -> {
                             StringBuilder match = new StringBuilder();
-                            if (!network.equals(IpNetwork.ALL_V4)) {
+                            if (!network.equals(family.everything())) {
                                 match.append(address)
                                         .append(' ')
                                         .append(network)
@@ -56,7 +61,7 @@ final class PolicyRules {
         return matches;
     }
 
-    private static List<String> ports(Rule rule) {
+    private static List<String> ports(IpFamily family, Rule rule) {
         if (rule.ports().isEmpty()) {
             return List.of("");
         }
@@ -66,7 +71,8 @@ final class PolicyRules {
             switch (port) {
                 case PortMatch.Every every -> matches.add("meta l4proto " + every.protocol() + " ");
                 case PortMatch.Named named ->
-                    matches.add("ip daddr . ip protocol . th dport @" + PortSets.name(named) + " ");
+                    matches.add(
+                            NftFamily.of(family).fill("$ip daddr . $protocol . th dport @%s ", PortSets.name(named)));
                 case PortMatch.Range range ->
                     ranges.computeIfAbsent(range.protocol(), protocol -> new ArrayList<>())
                             .add(range);

@@ -1,5 +1,8 @@
 package dev.troupe.service.policy.plan;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.service.plan.NftFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The desired content of the node's table of policies, and the changes that the kernel does not have yet. So the cost
- * of a change depends on its size only. Confined to one thread.
+ * The desired content of the node's table of policies in one family, and the changes that the kernel does not have yet.
+ * So the cost of a change depends on its size only. Confined to one thread.
  *
  * <p>Two chains see each forwarded packet: the first evaluates the policies of the sending pod, the second those of the
  * receiving pod. A map finds the chain for a pod's address, which ends with a drop; pods without policies are in
@@ -17,8 +20,8 @@ import java.util.TreeMap;
  * <p>The cluster's DNS has an address of the node: a third chain evaluates the policies of pods that send there.
  * It comes before the translation to another node's server, and the first chain does not evaluate these packets again.
  *
- * <p>Pods have no IPv6 addresses except link-local ones. With these they could bypass all policies over the bridge, so
- * the bridge forwards no IPv6 while the table exists.
+ * <p>Every pod has a link-local IPv6 address, which no policy knows. So the bridge forwards nothing from or to such
+ * addresses, and no IPv6 multicast, except neighbour discovery: pods need it to find each other, as they need ARP.
  */
 public final class PolicyTable {
     /** The table with everything that belongs to policies in the kernel's rules. */
@@ -27,70 +30,57 @@ public final class PolicyTable {
     /** The pairs of a pod's address and itself: a pod can always reach itself. */
     static final String SELVES = "selves";
 
-    private static final String TABLE = "ip " + NAME + " ";
-    private static final String REMOVAL = """
-            table ip %1$s {
-            }
-            delete table ip %1$s
-            table ip6 %1$s {
-            }
-            delete table ip6 %1$s
-            """.formatted(NAME);
     private static final String SKELETON = """
-            table ip6 %1$s {
-              chain forward {
-                type filter hook forward priority -2; policy accept;
-                iifname "%5$s" oifname "%5$s" drop
-              }
-            }
-            table ip %1$s {
+            table $ip %1$s {
               map %2$s {
-                type ipv4_addr : verdict
+                type $address : verdict
               }
               map %3$s {
-                type ipv4_addr : verdict
+                type $address : verdict
               }
               set %4$s {
-                type ipv4_addr . ipv4_addr
+                type $address . $address
               }
               chain sent {
                 type filter hook forward priority -2; policy accept;
-                ct state established,related accept
-            %7$s    ip saddr . ip daddr @%4$s accept
-                ip saddr vmap @%2$s
+            %7$s%8$s    ct state established,related accept
+            %6$s    $ip saddr . $ip daddr @%4$s accept
+                $ip saddr vmap @%2$s
               }
               chain received {
                 type filter hook forward priority -1; policy accept;
-                ct state established,related accept
-                ip saddr . ip daddr @%4$s accept
-                ip daddr vmap @%3$s
+            %7$s    ct state established,related accept
+                $ip saddr . $ip daddr @%4$s accept
+                $ip daddr vmap @%3$s
               }
-            %6$s}
+            %5$s}
             """;
     private static final String TO_DNS = """
               chain asked {
                 type filter hook prerouting priority mangle; policy accept;
                 ct state established,related accept
-                ip daddr %1$s ip saddr vmap @%2$s
+                $ip daddr %1$s $ip saddr vmap @%2$s
               }
+            """;
+
+    private static final String NEIGHBOUR_DISCOVERY = """
+                iifname "%1$s" oifname "%1$s" icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } ip6 hoplimit 255 accept
+            """;
+    private static final String LINK_ONLY = """
+                iifname "%1$s" oifname "%1$s" ip6 saddr { ::, fe80::/10 } drop
+                iifname "%1$s" oifname "%1$s" ip6 daddr { fe80::/10, ff00::/8 } drop
             """;
 
     /** The types of elements. */
     enum Kind {
-        ADDRESSES("ipv4_addr"),
-        PORTS("ipv4_addr . inet_proto . inet_service");
+        ADDRESSES("$address"),
+        PORTS("$address . inet_proto . inet_service");
 
         private final String type;
 
         Kind(String type) {
             this.type = type;
         }
-    }
-
-    private enum Kernel {
-        UNKNOWN,
-        EMPTY,
-        TOLD
     }
 
     /** Elements by their keys; the value is a map's target, empty in sets. */
@@ -104,20 +94,31 @@ public final class PolicyTable {
 
     private final SortedMap<String, Boolean> changedSets = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, Optional<String>>> changedElements = new TreeMap<>();
-    private final String bridge;
-    private final String dnsAddress;
-    private Kernel kernel = Kernel.UNKNOWN;
+    private final IpFamily family;
+    private final NftFamily nft;
+    private final String table;
 
-    /**
-     * @param bridge the network device that connects the node's pods
-     * @param dnsAddress at which the node serves DNS, empty if it does not
-     */
-    PolicyTable(String bridge, String dnsAddress) {
-        this.bridge = bridge;
-        this.dnsAddress = dnsAddress;
+    PolicyTable(IpFamily family) {
+        this.family = family;
+        this.nft = NftFamily.of(family);
+        this.table = nft.ip() + " " + NAME + " ";
         elements.put(Direction.EGRESS.pods, new TreeMap<>());
         elements.put(Direction.INGRESS.pods, new TreeMap<>());
         elements.put(SELVES, new TreeMap<>());
+    }
+
+    IpFamily family() {
+        return family;
+    }
+
+    /** The pod's address in this table; empty if it has none of the family. */
+    String address(PolicyPod pod) {
+        for (IpAddress address : pod.addresses()) {
+            if (IpFamily.of(address) == family) {
+                return address.toString();
+            }
+        }
+        return "";
     }
 
     void addSet(String name, Kind kind) {
@@ -172,42 +173,31 @@ public final class PolicyTable {
         }
     }
 
-    /** Whether no pod of the node has policies. Then there is no table. */
-    public boolean isEmpty() {
+    /** Whether no pod of the node has policies and an address of this family. */
+    boolean isEmpty() {
         return of(Direction.EGRESS.pods).isEmpty() && of(Direction.INGRESS.pods).isEmpty();
     }
 
-    /**
-     * The script in nft's language, one transaction, that updates the kernel; empty if there is no change. It counts as
-     * applied until {@link #lost} is called.
-     */
-    public String take() {
-        Kernel before = kernel;
-        String script;
-        if (isEmpty()) {
-            kernel = Kernel.EMPTY;
-            script = before == Kernel.EMPTY ? "" : remove();
-        } else {
-            kernel = Kernel.TOLD;
-            script = before == Kernel.TOLD ? delta() : full();
-        }
+    /** The kernel has got all changes so far, or needs none of them. */
+    void forgetChanges() {
         changedChains.clear();
         changedSets.clear();
         changedElements.clear();
-        return script;
     }
 
-    /** The kernel's state is unknown: the next script creates everything again. */
-    public void lost() {
-        kernel = Kernel.UNKNOWN;
-    }
-
-    /** Deletes the table and its companion for IPv6; harmless if there is none. */
+    /** Deletes the tables of both families; harmless if there are none. */
     public static String remove() {
-        return REMOVAL;
+        return NftFamily.of(IpFamily.V4).removal(NAME)
+                + NftFamily.of(IpFamily.V6).removal(NAME);
     }
 
-    private String full() {
+    /**
+     * The script that creates the table.
+     *
+     * @param bridge the network device that connects the node's pods
+     * @param dnsAddress at which the node serves DNS, in any family
+     */
+    String full(String bridge, Optional<IpAddress> dnsAddress) {
         changedChains.clear();
         chains.keySet().forEach(chain -> changedChains.put(chain, Optional.empty()));
         changedSets.clear();
@@ -215,50 +205,60 @@ public final class PolicyTable {
         changedElements.clear();
         elements.forEach((collection, all) ->
                 all.keySet().forEach(element -> changed(collection).put(element, Optional.empty())));
-        String toDns = dnsAddress.isEmpty() ? "" : TO_DNS.formatted(dnsAddress, Direction.EGRESS.pods);
-        String asked = dnsAddress.isEmpty() ? "" : "    ct original ip daddr " + dnsAddress + " accept\n";
-        return REMOVAL
-                + SKELETON.formatted(NAME, Direction.EGRESS.pods, Direction.INGRESS.pods, SELVES, bridge, toDns, asked)
+        Optional<IpAddress> dns = dnsAddress.filter(address -> IpFamily.of(address) == family);
+        boolean hasLinkAddresses = family == IpFamily.V6;
+        return nft.fill(
+                        SKELETON,
+                        NAME,
+                        Direction.EGRESS.pods,
+                        Direction.INGRESS.pods,
+                        SELVES,
+                        dns.map(address -> nft.fill(TO_DNS, address, Direction.EGRESS.pods))
+                                .orElse(""),
+                        dns.map(address -> nft.fill("    ct original $ip daddr %s accept\n", address))
+                                .orElse(""),
+                        hasLinkAddresses ? NEIGHBOUR_DISCOVERY.formatted(bridge) : "",
+                        hasLinkAddresses ? LINK_ONLY.formatted(bridge) : "")
                 + delta();
     }
 
-    /** References are removed before their targets, and added after them. */
-    private String delta() {
+    /** The script for the changes. References are removed before their targets, and added after them. */
+    String delta() {
         List<String> lines = new ArrayList<>();
         elementLines(lines, "delete", true);
         changedSets.forEach((set, known) -> {
             Kind kind = sets.get(set);
             if (!known && kind != null) {
-                lines.add("add set " + TABLE + set + " { type " + kind.type + "; }");
+                lines.add("add set " + table + set + " { type " + nft.fill(kind.type) + "; }");
             }
         });
         changedChains.forEach((chain, before) -> {
             if (before.isEmpty() && chains.containsKey(chain)) {
-                lines.add("add chain " + TABLE + chain);
+                lines.add("add chain " + table + chain);
             }
         });
         elementLines(lines, "delete", false);
         elementLines(lines, "add", false);
         changedChains.forEach((chain, before) -> {
             if (before.isPresent() && !before.get().equals(chains.get(chain))) {
-                lines.add("flush chain " + TABLE + chain);
+                lines.add("flush chain " + table + chain);
             }
         });
         changedChains.forEach((chain, before) -> {
             List<String> rules = chains.get(chain);
             if (rules != null && !rules.equals(before.orElse(null))) {
-                rules.forEach(rule -> lines.add("add rule " + TABLE + chain + " " + rule));
+                rules.forEach(rule -> lines.add("add rule " + table + chain + " " + rule));
             }
         });
         elementLines(lines, "add", true);
         changedChains.forEach((chain, before) -> {
             if (before.isPresent() && !chains.containsKey(chain)) {
-                lines.add("delete chain " + TABLE + chain);
+                lines.add("delete chain " + table + chain);
             }
         });
         changedSets.forEach((set, known) -> {
             if (known && !sets.containsKey(set)) {
-                lines.add("delete set " + TABLE + set);
+                lines.add("delete set " + table + set);
             }
         });
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
@@ -285,7 +285,7 @@ public final class PolicyTable {
                 }
             });
             if (!named.isEmpty()) {
-                lines.add(verb + " element " + TABLE + collection + " { " + String.join(", ", named) + " }");
+                lines.add(verb + " element " + table + collection + " { " + String.join(", ", named) + " }");
             }
         });
     }

@@ -30,7 +30,7 @@ final class PortSets {
             for (String namespace : pods.inhabited()) {
                 for (PolicyPod pod : pods.in(namespace)) {
                     for (NamedPort named : pod.ports()) {
-                        if (isMeant(port, pod, named)) {
+                        if (isMeant(port, named)) {
                             set.add(element(pod, named));
                         }
                     }
@@ -59,7 +59,7 @@ final class PortSets {
     }
 
     private void each(@Nullable PolicyPod pod, BiConsumer<ReferenceCountedSet, String> change) {
-        if (pod == null || pod.address().isEmpty()) {
+        if (pod == null) {
             return;
         }
         for (NamedPort named : pod.ports()) {
@@ -70,13 +70,11 @@ final class PortSets {
         }
     }
 
-    private static boolean isMeant(PortMatch.Named port, PolicyPod pod, NamedPort named) {
-        return !pod.address().isEmpty()
-                && named.name().equals(port.name())
-                && named.protocol().equals(port.protocol());
+    private static boolean isMeant(PortMatch.Named port, NamedPort named) {
+        return named.name().equals(port.name()) && named.protocol().equals(port.protocol());
     }
 
-    private static String element(PolicyPod pod, NamedPort named) {
-        return pod.address() + " . " + named.protocol() + " . " + named.number();
+    private String element(PolicyPod pod, NamedPort named) {
+        return table.address(pod) + " . " + named.protocol() + " . " + named.number();
     }
 }

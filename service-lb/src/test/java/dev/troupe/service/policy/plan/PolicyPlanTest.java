@@ -244,8 +244,8 @@ class PolicyPlanTest {
     void aPodWithoutAnAddressIsNobody() {
         given("a", "{podSelector: {}, ingress: [{from: [{podSelector: {}}]}]}");
         String before = kernel.content().toString();
-        plan.pod(new PolicyPod(podKey("default", "starting"), Map.of(), "", true, List.of()));
-        plan.pod(new PolicyPod(podKey("default", "elsewhere"), Map.of(), "", false, List.of()));
+        plan.pod(new PolicyPod(podKey("default", "starting"), Map.of(), List.of(), true, List.of()));
+        plan.pod(new PolicyPod(podKey("default", "elsewhere"), Map.of(), List.of(), false, List.of()));
         assertThat(sync()).isEmpty();
         assertThat(kernel.content()).hasToString(before);
     }

@@ -141,7 +141,7 @@ class RandomPoliciesTest {
 
     private void check(Random random, String when) {
         List<String> addresses = new ArrayList<>(List.of("192.0.2.7", "10.17.1.200"));
-        pods.values().forEach(pod -> addresses.add(pod.address()));
+        pods.values().forEach(pod -> addresses.add(pod.addresses().getFirst().toString()));
         for (int i = 0; i < PACKETS; i++) {
             Packet packet = new Packet(
                     any(random, addresses),
@@ -234,7 +234,7 @@ class RandomPoliciesTest {
 
     private @Nullable PolicyPod at(String address) {
         return pods.values().stream()
-                .filter(pod -> pod.address().equals(address))
+                .filter(pod -> pod.addresses().getFirst().toString().equals(address))
                 .findFirst()
                 .orElse(null);
     }

@@ -11,6 +11,7 @@ import dev.troupe.api.defaults.Defaults;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Policies and pods as users write them, from the view of the node {@code here}. */
@@ -69,7 +70,8 @@ public final class Sketch {
     /** A pod with policies; on this node if its address begins with 10.17.1. */
     public static PolicyPod pod(String namespace, String name, String address, String labels, String more) {
         String node = address.startsWith("10.17.1.") ? "here" : "there";
-        Optional<PolicyPod> pod = PolicyPod.of(podObject(namespace, name, node, address, labels, more), "here", "");
+        Optional<PolicyPod> pod =
+                PolicyPod.of(podObject(namespace, name, node, address, labels, more), "here", List.of());
         return pod.orElseThrow();
     }
 }

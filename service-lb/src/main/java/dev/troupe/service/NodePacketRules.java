@@ -1,0 +1,95 @@
+package dev.troupe.service;
+
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.service.plan.ServiceTable;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The node's tables, one for each family of the cluster. A family can be added while the node runs. Each table has its
+ * own transactions, so a failure in one does not hold up the other. Thread-safe.
+ */
+public final class NodePacketRules implements HostPorts {
+    private final Map<IpFamily, NftablesProxier> tables = new EnumMap<>(IpFamily.class);
+
+    /** For a table that is added later. */
+    private final Map<String, Forwarding> forwardings = new LinkedHashMap<>();
+
+    private boolean forwardingsComplete;
+    private Consumer<Set<IpFamily>> listener = _ -> {};
+
+    public synchronized boolean has(IpFamily family) {
+        return tables.containsKey(family);
+    }
+
+    /** Adds the table of a further family, which gets all host ports and then all Services. */
+    public synchronized void add(NftablesProxier table) {
+        if (tables.putIfAbsent(table.family(), table) != null) {
+            throw new IllegalArgumentException(
+                    "there is a table for " + table.family().apiName() + " already");
+        }
+        table.adopt(forwardings.values(), forwardingsComplete);
+        listener.accept(Set.copyOf(tables.keySet()));
+    }
+
+    /** Tells the families to one listener, at once and after each change. It replaces the one before. */
+    public synchronized void followFamilies(Consumer<Set<IpFamily>> next) {
+        listener = next;
+        listener.accept(Set.copyOf(tables.keySet()));
+    }
+
+    /** The ranges of all nodes' pods. */
+    synchronized List<IpNetwork> podNetworks() {
+        return tables.values().stream()
+                .flatMap(table -> table.podNetworks().stream())
+                .toList();
+    }
+
+    @Override
+    public synchronized CompletionStage<Void> publish(Forwarding forwarding) {
+        forwardings.put(forwarding.owner(), forwarding);
+        return each(tables.values(), table -> table.publish(forwarding));
+    }
+
+    @Override
+    public synchronized CompletionStage<Void> withdraw(String owner) {
+        forwardings.remove(owner);
+        return each(tables.values(), table -> table.withdraw(owner));
+    }
+
+    @Override
+    public synchronized CompletionStage<Void> replaceAll(List<Forwarding> replacement) {
+        forwardings.clear();
+        replacement.forEach(forwarding -> forwardings.put(forwarding.owner(), forwarding));
+        forwardingsComplete = true;
+        return each(tables.values(), table -> table.replaceAll(replacement));
+    }
+
+    /** See {@link NftablesProxier#balance(Map, Collection)}. The table of a family without an entry is not touched. */
+    public synchronized CompletionStage<Void> balance(
+            Map<IpFamily, Map<String, ServiceTable>> changes, Collection<IpNetwork> serviceCidrs) {
+        return each(
+                tables.values().stream()
+                        .filter(table -> changes.containsKey(table.family()))
+                        .toList(),
+                table -> table.balance(changes.getOrDefault(table.family(), Map.of()), serviceCidrs));
+    }
+
+    private static CompletionStage<Void> each(
+            Collection<NftablesProxier> some, Function<NftablesProxier, CompletionStage<Void>> change) {
+        return CompletableFuture.allOf(some.stream()
+                .map(change)
+                .map(CompletionStage::toCompletableFuture)
+                .toArray(CompletableFuture[]::new));
+    }
+}
