@@ -28,10 +28,6 @@ public final class NodePacketRules implements HostPorts {
     private boolean forwardingsComplete;
     private Consumer<Set<IpFamily>> listener = _ -> {};
 
-    public synchronized boolean has(IpFamily family) {
-        return tables.containsKey(family);
-    }
-
     /** Adds the table of a further family, which gets all host ports and then all Services. */
     public synchronized void add(NftablesProxier table) {
         if (tables.putIfAbsent(table.family(), table) != null) {

@@ -44,6 +44,7 @@ final class NodeFeedStream {
     private static final List<String> WHOLE = List.of(
             Resources.SERVICES,
             Resources.ENDPOINT_SLICES,
+            Resources.SERVICE_CIDRS,
             Resources.NETWORK_POLICIES,
             Resources.INGRESS_CLASSES,
             Resources.INGRESSES);

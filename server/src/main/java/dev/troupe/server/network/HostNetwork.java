@@ -1,8 +1,12 @@
 package dev.troupe.server.network;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Failures;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
+import dev.troupe.cluster.join.JoiningSettings;
+import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LabelledAddresses;
@@ -19,9 +23,13 @@ import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's settings in its host's network, which stay when it stops, so that pods keep running. */
 public final class HostNetwork {
+    private static final Logger LOG = LoggerFactory.getLogger(HostNetwork.class);
+
     /** The MTU does not matter when a network is removed. */
     private static final int ANY_MTU = 1500;
 
@@ -40,12 +48,12 @@ public final class HostNetwork {
             return;
         }
         new LinuxOverlay(OverlaySettings.from(config).device()).remove();
-        PodNetwork network =
-                PodNetwork.of(node.networkName(), IpNetwork.parseV4(node.podSubnet()), ANY_MTU, node.data());
+        PodNetwork network = PodNetwork.of(node.networkName(), IpNetwork.parse(node.podSubnet()), ANY_MTU, node.data());
         new LinuxPodNetwork(network, cniConfig).remove();
         String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();
-        OtherFirewalls.close(
-                FirewallExceptions.ofPods(network.bridge(), config.getString("troupe.joining.pod-cidr"), dnsAddress));
+        for (IpNetwork pods : podRanges(config).networks()) {
+            OtherFirewalls.close(FirewallExceptions.ofPods(network.bridge(), pods.toString(), dnsAddress));
+        }
         new NftCommand().apply(PolicyTable.remove());
         for (IpFamily family : IpFamily.values()) {
             new NftCommand().apply(NftablesScript.remove(family) + DnsFailoverScript.remove(family));
@@ -55,6 +63,16 @@ public final class HostNetwork {
         String shared = config.getString("troupe.cluster.shared-address");
         if (!shared.isEmpty()) {
             LinkAnnouncer.withdraw(shared);
+        }
+    }
+
+    /** With a family that the cluster has gained. A damaged file must not prevent the removal. */
+    private static IpRanges podRanges(Config config) {
+        try {
+            return FollowedNetwork.open(config).current().pods();
+        } catch (IllegalStateException e) {
+            LOG.warn("other firewalls may keep exceptions for pods: {}", Failures.text(e));
+            return JoiningSettings.ranges(config).pods();
         }
     }
 }

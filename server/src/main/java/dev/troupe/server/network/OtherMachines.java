@@ -43,7 +43,7 @@ record OtherMachines(Optional<DnsFailover> failover, Vtep.Forwarder forwarder, R
 
     private static DnsFailover startFailover(NetworkContext context, ClusterDns dns, String dnsAddress, Vtep vtep) {
         DnsFailoverScript script = new DnsFailoverScript(
-                IpAddress.parseV4(dnsAddress), vtep.device(), vtep.subnet().base());
+                IpAddress.parse(dnsAddress), vtep.device(), vtep.subnet().base());
         DnsFailover failover;
         try {
             failover = DnsFailover.start(script, new NftCommand(), dns::isServing, context.blocking());
@@ -84,7 +84,7 @@ record OtherMachines(Optional<DnsFailover> failover, Vtep.Forwarder forwarder, R
         List<PeerMachine> machines = peers.stream()
                 .map(peer -> new PeerMachine(
                         peer.node(),
-                        IpAddress.parseV4(peer.address()),
+                        IpAddress.parse(peer.address()),
                         peer.subnet().base()))
                 .toList();
         // An overlay that this JVM forwards ends with it, so only the stand-in can answer.

@@ -7,6 +7,7 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.protocol.network.NodeFamily;
 import dev.troupe.service.EndpointDrainTracker;
 import dev.troupe.service.FirewallExceptionKeeper;
 import dev.troupe.service.NftablesProxier;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class ServiceProxyWiring {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxyWiring.class);
 
-    /** In a larger subnet all packets are masqueraded, because the table would have an element for each address. */
+    /** In a larger IPv4 subnet all packets are masqueraded, because the table would have an element for each address. */
     private static final int MOST_HAIRPINS = 1 << 14;
 
     /** Whether Services are forwarded. The other rules do not depend on it. */
@@ -52,22 +53,22 @@ public final class ServiceProxyWiring {
     /** The rules are activated at their first use. */
     static ServiceProxyWiring install(Config config, OverlayWiring overlay) {
         boolean enabled = NetworkSwitches.from(config).enabled(NetworkPart.SERVICE_PROXY);
-        IpNetwork own = overlay.vtep().subnet();
-        MasqueradeConfig policy = new MasqueradeConfig(
-                own,
-                List.of(overlay.pods()),
-                enabled ? IpNetwork.parse(overlay.services()) : null,
-                showsBridgedPackets(own));
-        NftablesProxier table = new NftablesProxier(
-                policy,
-                packetRules(policy),
-                new ConntrackCommand(policy.family()),
-                new RouteLocalnet(overlay.bridge()));
-        table.keepEarlierRules();
         NodePacketRules packets = new NodePacketRules();
-        packets.add(table);
+        overlay.families().forEach(family -> packets.add(table(family, enabled, overlay.bridge())));
         setConntrackSettings();
         return new ServiceProxyWiring(enabled, packets);
+    }
+
+    private static NftablesProxier table(NodeFamily family, boolean services, String bridge) {
+        MasqueradeConfig policy = new MasqueradeConfig(
+                family.subnet(),
+                List.of(family.pods()),
+                services ? family.services() : null,
+                showsBridgedPackets(family.subnet()));
+        NftablesProxier table = new NftablesProxier(
+                policy, packetRules(policy), new ConntrackCommand(policy.family()), new RouteLocalnet(bridge));
+        table.keepEarlierRules();
+        return table;
     }
 
     /** Where the runtime publishes the host ports of pods. */
@@ -82,17 +83,14 @@ public final class ServiceProxyWiring {
 
     /** Starts to forward packets for the Services in the feed to their pods. */
     void start(NetworkContext context, OverlayWiring overlay, ClusterDns dns, String dnsAddress) {
-        FirewallExceptionKeeper.start(
-                context.system(),
-                FirewallExceptions.ofPods(overlay.bridge(), overlay.pods().toString(), dnsAddress),
-                context.blocking());
+        overlay.families()
+                .forEach(family -> FirewallExceptionKeeper.start(
+                        context.system(),
+                        FirewallExceptions.ofPods(
+                                overlay.bridge(), family.pods().toString(), dnsAddress),
+                        context.blocking()));
         if (!enabled) {
-            // The table waits for the Services, and there are none.
-            packets.balance(Map.of(IpFamily.of(overlay.pods()), Map.of()), List.of())
-                    .exceptionally(failure -> {
-                        LOG.warn("cannot write the node's packet rules: {}", Failures.text(failure));
-                        return null;
-                    });
+            overlay.families().forEach(family -> writeWithoutServices(family.family()));
             return;
         }
         ServiceProxy.Parts parts = new ServiceProxy.Parts(
@@ -108,8 +106,16 @@ public final class ServiceProxyWiring {
         context.system().systemActorOf(ServiceProxy.create(parts), "service-proxy", Props.empty());
     }
 
+    /** A table waits for the Services, and there are none. */
+    private void writeWithoutServices(IpFamily family) {
+        packets.balance(Map.of(family, Map.of()), List.of()).exceptionally(failure -> {
+            LOG.warn("cannot write the node's packet rules for {}: {}", family.apiName(), Failures.text(failure));
+            return null;
+        });
+    }
+
     private static boolean showsBridgedPackets(IpNetwork pods) {
-        if (PodNetwork.podAddresses(pods) > MOST_HAIRPINS) {
+        if (pods.base().isV4() && PodNetwork.podAddresses(pods) > MOST_HAIRPINS) {
             return false;
         }
         try {
