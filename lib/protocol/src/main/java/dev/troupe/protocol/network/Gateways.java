@@ -1,0 +1,104 @@
+package dev.troupe.protocol.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The names of Gateway API, and the objects to which a Gateway may refer. Its kinds are custom resources that users install.
+ *
+ * @see <a href="https://gateway-api.sigs.k8s.io/reference/spec/">Gateway API</a>
+ */
+public final class Gateways {
+    public static final String GROUP = "gateway.networking.k8s.io";
+    public static final String CLASSES = "gatewayclasses." + GROUP;
+    public static final String GATEWAYS = "gateways." + GROUP;
+    public static final String HTTP_ROUTES = "httproutes." + GROUP;
+    public static final String GRPC_ROUTES = "grpcroutes." + GROUP;
+    public static final String GRANTS = "referencegrants." + GROUP;
+
+    /** All that Troupe reads. */
+    public static final List<String> RESOURCES = List.of(CLASSES, GRANTS, GATEWAYS, HTTP_ROUTES, GRPC_ROUTES);
+
+    /** The controller name in Troupe's classes. */
+    public static final String CONTROLLER = "troupe.dev/gateway";
+
+    /** The ConfigMap that gives each port of each Gateway a port of the nodes. */
+    public static final ResourceKey PORTS = new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-gateway-ports");
+
+    private Gateways() {}
+
+    /** Whether Troupe serves the Gateways of this class. */
+    public static boolean isOurs(StoredObject gatewayClass) {
+        return Json.text(gatewayClass.view().path("spec"), "controllerName").equals(CONTROLLER);
+    }
+
+    /** The name of a Gateway's class. */
+    public static String className(StoredObject gateway) {
+        return Json.text(gateway.view().path("spec"), "gatewayClassName");
+    }
+
+    /**
+     * The object that a reference names; empty if it is of another kind.
+     *
+     * @param kind of the core group; also the default
+     * @param namespace of the object that contains the reference
+     */
+    public static Optional<ResourceKey> target(JsonNode reference, String kind, String resource, String namespace) {
+        String name = Json.text(reference, "name");
+        boolean fits = Json.text(reference, "group").isEmpty() && reference.path("kind").asText(kind).equals(kind);
+        return fits && !name.isEmpty()
+                ? Optional.of(new ResourceKey(resource, reference.path("namespace").asText(namespace), name))
+                : Optional.empty();
+    }
+
+    /**
+     * Whether an object may refer to one of the core group: in its own namespace, or with a ReferenceGrant.
+     *
+     * @param grants of any namespaces
+     */
+    public static boolean mayRefer(StoredObject from, String toKind, ResourceKey to, List<StoredObject> grants) {
+        String namespace = from.key().namespace();
+        Predicate<JsonNode> isSource = source -> Json.text(source, "group").equals(GROUP)
+                && Json.text(source, "kind").equals(from.kind())
+                && Json.text(source, "namespace").equals(namespace);
+        Predicate<JsonNode> isTarget = target -> Json.text(target, "group").isEmpty()
+                && Json.text(target, "kind").equals(toKind)
+                && target.path("name").asText(to.name()).equals(to.name());
+        return namespace.equals(to.namespace())
+                || grants.stream()
+                        .filter(grant -> grant.key().namespace().equals(to.namespace()))
+                        .map(grant -> grant.view().path("spec"))
+                        .anyMatch(spec -> spec.path("from").valueStream().anyMatch(isSource)
+                                && spec.path("to").valueStream().anyMatch(isTarget));
+    }
+
+    /** What every node needs to serve a Gateway: its ports, and the Secrets that its HTTPS listeners may use. */
+    public static Set<ResourceKey> needs(StoredObject gateway, ChangeFeed feed) {
+        String name = className(gateway);
+        if (name.isEmpty() || feed.find(ResourceKey.clusterScoped(CLASSES, name)).filter(Gateways::isOurs).isEmpty()) {
+            return Set.of();
+        }
+        List<StoredObject> grants = feed.list(FeedFilter.of(GRANTS)).objects();
+        Set<ResourceKey> needs = new HashSet<>(Set.of(PORTS));
+        for (JsonNode listener : gateway.view().at("/spec/listeners")) {
+            if (Json.text(listener, "protocol").equals("HTTPS")) {
+                for (JsonNode reference : listener.at("/tls/certificateRefs")) {
+                    target(reference, "Secret", Resources.SECRETS, gateway.key().namespace())
+                            .filter(secret -> mayRefer(gateway, "Secret", secret, grants))
+                            .ifPresent(needs::add);
+                }
+            }
+        }
+        return needs;
+    }
+}

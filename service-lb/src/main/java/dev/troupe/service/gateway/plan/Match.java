@@ -1,0 +1,113 @@
+package dev.troupe.service.gateway.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import dev.troupe.api.Json;
+import dev.troupe.service.ingress.plan.RequestPath;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One match of a rule.
+ *
+ * @param prefix the path's prefix without a last slash; empty for other types of matches
+ * @param rank of two matches, that with the higher number in the first place that differs has precedence
+ */
+record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
+    /** The first has precedence. */
+    static final Comparator<Match> PRECEDENCE = (one, other) -> {
+        for (int i = 0; i < one.rank.size(); i++) {
+            int order = other.rank.get(i).compareTo(one.rank.get(i));
+            if (order != 0) {
+                return order;
+            }
+        }
+        return 0;
+    };
+
+    private static final int PREFIX = 0;
+    private static final int EXPRESSION = 1;
+    private static final int EXACT = 2;
+    private static final int GRPC = 3;
+
+    /** @throws IllegalArgumentException if it cannot be served */
+    static Match http(JsonNode match) {
+        String type = match.at("/path/type").asText("PathPrefix");
+        String value = match.at("/path/value").asText("/");
+        boolean isPrefix = type.equals("PathPrefix");
+        String plain = type.equals("RegularExpression") ? value : RequestPath.plain(value);
+        String prefix = isPrefix ? withoutLastSlash(plain) : "";
+        Predicate<String> path = isPrefix
+                ? asked -> asked.startsWith(prefix) && (asked.length() == prefix.length() || asked.charAt(prefix.length()) == '/')
+                : text(type, plain);
+        String method = Json.text(match, "method");
+        Predicate<RouteRequest> test = request -> path.test(request.path()) && (method.isEmpty() || method.equals(request.method()));
+        int kind = type.equals("Exact") ? EXACT : EXPRESSION;
+        return new Match(
+                test.and(headers(match)).and(all(match.path("queryParams"), name -> name, RouteRequest::parameter)),
+                prefix,
+                List.of(isPrefix ? PREFIX : kind, isPrefix ? prefix.length() : value.length(), method.isEmpty() ? 0 : 1,
+                        match.path("headers").size(), match.path("queryParams").size()));
+    }
+
+    /** @throws IllegalArgumentException if it cannot be served */
+    static Match grpc(JsonNode match) {
+        String type = match.at("/method/type").asText("Exact");
+        String service = Json.text(match.path("method"), "service");
+        String method = Json.text(match.path("method"), "method");
+        Predicate<String> isService = service.isEmpty() ? any -> true : text(type, service);
+        Predicate<String> isMethod = method.isEmpty() ? any -> true : text(type, method);
+        Predicate<RouteRequest> test = request -> {
+            String path = request.path();
+            int slash = path.indexOf('/', 1);
+            return request.isGrpc() && slash > 0 && isService.test(path.substring(1, slash)) && isMethod.test(path.substring(slash + 1));
+        };
+        return new Match(test.and(headers(match)), "", List.of(GRPC, service.length(), method.length(), match.path("headers").size(), 0));
+    }
+
+    static String withoutLastSlash(String path) {
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+    }
+
+    private static Predicate<RouteRequest> headers(JsonNode match) {
+        return all(match.path("headers"), name -> name.toLowerCase(Locale.ROOT), RouteRequest::header);
+    }
+
+    private interface Reader {
+        @Nullable String read(RouteRequest request, String name);
+    }
+
+    /** Of several entries with the same name, only the first counts. */
+    private static Predicate<RouteRequest> all(JsonNode entries, Function<String, String> normal, Reader reader) {
+        Predicate<RouteRequest> all = request -> true;
+        Set<String> seen = new HashSet<>();
+        for (JsonNode entry : entries) {
+            String name = normal.apply(Json.text(entry, "name"));
+            if (seen.add(name)) {
+                Predicate<String> wanted = text(entry.path("type").asText("Exact"), Json.text(entry, "value"));
+                all = all.and(request -> reader.read(request, name) instanceof String value && wanted.test(value));
+            }
+        }
+        return all;
+    }
+
+    /** RE2 needs linear time, so no route can stop the proxy for the others. */
+    private static Predicate<String> text(String type, String value) {
+        try {
+            return switch (type) {
+                case "Exact" -> value::equals;
+                case "RegularExpression" -> Pattern.compile(value)::matches;
+                default -> throw new IllegalArgumentException("matches of the type " + type + " are not supported");
+            };
+        } catch (PatternSyntaxException invalid) {
+            throw new IllegalArgumentException("invalid regular expression: " + invalid.getDescription(), invalid);
+        }
+    }
+}

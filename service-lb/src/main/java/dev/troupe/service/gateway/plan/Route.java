@@ -1,0 +1,238 @@
+package dev.troupe.service.gateway.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.re2j.Pattern;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.network.Gateways;
+import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.ingress.plan.ServiceBackendRef;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTPRoute or a GRPCRoute, with its references resolved. */
+final class Route {
+    private static final Pattern DURATION_PART = Pattern.compile("([0-9]{1,5})(ms|h|m|s)");
+    private static final Pattern HEADER_VALUE = Pattern.compile("[^\\x00-\\x08\\x0a-\\x1f\\x7f]*");
+    private static final Pattern PATH = Pattern.compile("[!-~]*");
+    /** The proxy decides how a message is framed. */
+    private static final Set<String> FRAMING = Set.of("content-length", "transfer-encoding", "connection", "upgrade");
+
+    private final StoredObject object;
+    private final List<StoredObject> grants;
+    private final GatewayInputs inputs;
+    private final boolean grpc;
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<Verdict> unresolved = new ArrayList<>();
+    private final List<String> dropped = new ArrayList<>();
+    private final Set<ResourceKey> services = new HashSet<>();
+    private final int rules;
+
+    /** A match with its rule. */
+    record Entry(Match match, Rule rule) {}
+
+    Route(StoredObject object, List<StoredObject> grants, GatewayInputs inputs) {
+        this.object = object;
+        this.grants = grants;
+        this.inputs = inputs;
+        this.grpc = object.key().resource().equals(Gateways.GRPC_ROUTES);
+        JsonNode all = object.view().at("/spec/rules");
+        this.rules = all.size();
+        for (int i = 0; i < rules; i++) {
+            read(all.path(i), i);
+        }
+    }
+
+    StoredObject object() {
+        return object;
+    }
+
+    /** In the order of the route. */
+    List<Entry> entries() {
+        return entries;
+    }
+
+    Set<ResourceKey> services() {
+        return services;
+    }
+
+    Verdict resolved() {
+        return Verdict.resolved(unresolved);
+    }
+
+    /** Which rules cannot be served, and why; empty if all can. */
+    String problems() {
+        return String.join("; ", dropped);
+    }
+
+    boolean isAllInvalid() {
+        return rules > 0 && dropped.size() == rules;
+    }
+
+    /** A rule with an invalid filter keeps its matches, so that its requests fail and reach no other rule. */
+    private void read(JsonNode spec, int index) {
+        List<Match> matches = new ArrayList<>();
+        Rule rule = new Rule(List.of(), List.of(), null, grpc);
+        try {
+            for (JsonNode match : spec.path("matches").isEmpty() ? List.of(Json.object()) : spec.path("matches")) {
+                matches.add(grpc ? Match.grpc(match) : Match.http(match));
+            }
+            rule = rule(spec);
+        } catch (IllegalArgumentException invalid) {
+            dropped.add("Dropped Rule " + index + ": " + invalid.getMessage());
+        }
+        for (Match match : matches) {
+            entries.add(new Entry(match, rule));
+        }
+    }
+
+    private Rule rule(JsonNode spec) {
+        List<Rule.Target> targets = new ArrayList<>();
+        for (JsonNode reference : spec.path("backendRefs")) {
+            ServiceBackendRef service = service(reference);
+            targets.add(new Rule.Target(hasExtension(reference) ? null : service,
+                    Math.max(0, reference.path("weight").asInt(1)), filters(reference)));
+        }
+        // Each request is sent once, so the shorter of the two timeouts is the one that counts.
+        JsonNode timeouts = spec.path("timeouts");
+        Duration timeout = timeouts.isEmpty()
+                ? null
+                : Stream.of("request", "backendRequest")
+                        .map(field -> duration(Json.text(timeouts, field)))
+                        .filter(Duration::isPositive)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO);
+        return hasExtension(spec) ? new Rule(List.of(), List.of(), null, grpc) : new Rule(filters(spec), targets, timeout, grpc);
+    }
+
+    /** Requests must not pass a filter that is not applied: it may be the one that checks them. */
+    private boolean hasExtension(JsonNode owner) {
+        boolean has = owner.path("filters").valueStream().anyMatch(filter -> Json.text(filter, "type").equals("ExtensionRef"));
+        if (has) {
+            unresolved("InvalidKind", "Filters of the type ExtensionRef are not supported");
+        }
+        return has;
+    }
+
+    private static Duration duration(String text) {
+        Duration sum = Duration.ZERO;
+        for (var part = DURATION_PART.matcher(text); part.find(); ) {
+            long count = Long.parseLong(part.group(1));
+            sum = switch (part.group(2)) {
+                case "h" -> sum.plusHours(count);
+                case "m" -> sum.plusMinutes(count);
+                case "s" -> sum.plusSeconds(count);
+                default -> sum.plusMillis(count);
+            };
+        }
+        return sum;
+    }
+
+    private List<Filter> filters(JsonNode owner) {
+        List<Filter> filters = new ArrayList<>();
+        for (JsonNode filter : owner.path("filters")) {
+            String type = Json.text(filter, "type");
+            switch (type) {
+                case "RequestHeaderModifier" -> filters.add(headers(false, filter.path("requestHeaderModifier")));
+                case "ResponseHeaderModifier" -> filters.add(headers(true, filter.path("responseHeaderModifier")));
+                case "URLRewrite" -> filters.add(new Filter.Rewrite(
+                        Json.text(filter.path("urlRewrite"), "hostname"), path(filter.at("/urlRewrite/path"))));
+                case "RequestRedirect" -> {
+                    JsonNode to = filter.path("requestRedirect");
+                    filters.add(new Filter.Redirect(Json.text(to, "scheme"), Json.text(to, "hostname"), to.path("port").asInt(),
+                            path(to.path("path")), to.path("statusCode").asInt(302)));
+                }
+                case "RequestMirror" -> {
+                    if (service(filter.at("/requestMirror/backendRef")) instanceof ServiceBackendRef target) {
+                        filters.add(new Filter.Mirror(target, share(filter.path("requestMirror"))));
+                    }
+                }
+                case "ExtensionRef" -> {}
+                default -> throw new IllegalArgumentException("filters of the type " + type + " are not supported");
+            }
+        }
+        return filters;
+    }
+
+    private static double share(JsonNode mirror) {
+        return mirror.has("fraction")
+                ? mirror.at("/fraction/numerator").asDouble() / mirror.at("/fraction/denominator").asDouble(100)
+                : mirror.path("percent").asDouble(100) / 100;
+    }
+
+    private static Filter.PathChange path(JsonNode change) {
+        String whole = change.path("replaceFullPath").textValue();
+        String prefix = change.path("replacePrefixMatch").textValue();
+        if ((whole != null && !PATH.matches(whole)) || (prefix != null && !PATH.matches(prefix))) {
+            throw new IllegalArgumentException("the new path has characters that must be percent-encoded");
+        }
+        return new Filter.PathChange(whole, prefix);
+    }
+
+    private static Filter headers(boolean ofResponse, JsonNode change) {
+        List<String> remove = Json.texts(change.path("remove"));
+        remove.forEach(Route::requireChangeable);
+        return new Filter.Headers(ofResponse, values(change.path("set")), values(change.path("add")), remove);
+    }
+
+    private static Map<String, String> values(JsonNode headers) {
+        Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (JsonNode header : headers) {
+            String name = Json.text(header, "name");
+            String value = Json.text(header, "value").strip();
+            requireChangeable(name);
+            if (!HEADER_VALUE.matches(value)) {
+                throw new IllegalArgumentException("the value of the header " + name + " has control characters");
+            }
+            values.putIfAbsent(name, value);
+        }
+        return values;
+    }
+
+    private static void requireChangeable(String header) {
+        if (FRAMING.contains(header.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("the header " + header + " cannot be changed");
+        }
+    }
+
+    private @Nullable ServiceBackendRef service(JsonNode reference) {
+        ResourceKey key = Gateways.target(reference, "Service", Resources.SERVICES, object.key().namespace()).orElse(null);
+        if (key == null) {
+            return unresolved("InvalidKind", "The backend " + Json.text(reference, "name") + " is not a Service");
+        }
+        String name = key.namespace() + '/' + key.name();
+        if (!Gateways.mayRefer(object, "Service", key, grants)) {
+            return unresolved("RefNotPermitted", "No ReferenceGrant allows the Service " + name);
+        }
+        JsonNode service = inputs.find(key).map(StoredObject::view).orElse(null);
+        int port = reference.path("port").asInt();
+        if (service == null) {
+            return unresolved("BackendNotFound", "The Service " + name + " does not exist");
+        }
+        if (Json.text(service.path("spec"), "type").equals("ExternalName")) {
+            // It could lead into a namespace that has granted nothing (CVE-2021-25740).
+            return unresolved("InvalidKind", "The Service " + name + " has the type ExternalName");
+        }
+        if (ServiceEndpoints.portName(service, port).isEmpty()) {
+            return unresolved("BackendNotFound", "The Service " + name + " has no TCP port " + port);
+        }
+        services.add(key);
+        return new ServiceBackendRef(name, "", port);
+    }
+
+    private @Nullable ServiceBackendRef unresolved(String reason, String message) {
+        unresolved.add(Verdict.no(Verdict.RESOLVED, reason, message));
+        return null;
+    }
+}
