@@ -1,0 +1,178 @@
+package dev.troupe.service.gateway.adapter;
+
+import dev.troupe.httpproxy.Backend;
+import dev.troupe.httpproxy.ProxyRequest;
+import dev.troupe.httpproxy.ReverseProxy;
+import dev.troupe.service.gateway.plan.Filter;
+import dev.troupe.service.gateway.plan.PortRoutes;
+import dev.troupe.service.gateway.plan.RouteRequest;
+import dev.troupe.service.gateway.plan.Rule;
+import dev.troupe.service.ingress.adapter.IngressHandler;
+import dev.troupe.service.ingress.plan.BackendTable;
+import dev.troupe.service.ingress.plan.RequestPath;
+import dev.troupe.service.ingress.plan.ServiceBackendRef;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** One request to a Gateway: finds its rule, applies the filters, and forwards it or answers with an error. */
+final class GatewayExchange {
+    private static final int NOT_FOUND = 404;
+    private static final int MISDIRECTED = 421;
+    private static final int INVALID = 500;
+    private static final int UNAVAILABLE = 503;
+    private static final int MOST_TRIED = 3;
+
+    private final HttpServerRequest request;
+    private final PortRoutes routes;
+    private final BackendTable backends;
+    private final ReverseProxy relay;
+    private final String host;
+    private final String asked;
+    private final RouteRequest compared;
+    private final MultiMap headers;
+    private final List<ServiceBackendRef> mirrors = new ArrayList<>();
+    private final List<Filter.Headers> ofResponse = new ArrayList<>();
+    private String path;
+
+    GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendTable backends, ReverseProxy relay) {
+        this.request = request;
+        this.routes = routes;
+        this.backends = backends;
+        this.relay = relay;
+        this.host = IngressHandler.host(request);
+        this.asked = Objects.requireNonNullElse(request.path(), "");
+        this.path = asked;
+        this.headers = IngressHandler.headers(request).set("X-Forwarded-Port", Integer.toString(routes.port()));
+        this.compared = new RouteRequest(
+                request.method().name(),
+                asked.startsWith("/") ? RequestPath.plain(asked) : "",
+                Objects.requireNonNullElse(request.query(), ""),
+                // HTTP/2 has the host in a field of its own.
+                name -> (name.equals("host") ? headers : request.headers()).getAll(name));
+    }
+
+    void begin() {
+        request.pause();
+        String serverName = request.isSSL() ? request.connection().indicatedServerName() : null;
+        if (serverName != null && routes.isMisdirected(serverName.toLowerCase(Locale.ROOT), host)) {
+            answer(MISDIRECTED, "this host needs a connection of its own");
+            return;
+        }
+        PortRoutes.Found found = asked.startsWith("/") ? routes.find(host, compared) : null;
+        if (found == null) {
+            answer(NOT_FOUND, "no route matches this request");
+            return;
+        }
+        Rule rule = found.rule();
+        Rule.Target target = rule.choose(ThreadLocalRandom.current()::nextInt);
+        Filter.Redirect redirect = apply(rule.filters(), found.prefix());
+        if (redirect == null && target != null) {
+            redirect = apply(target.filters(), found.prefix());
+        }
+        if (redirect != null) {
+            redirect(redirect, found.prefix());
+        } else if (target != null && target.service() instanceof ServiceBackendRef service) {
+            forward(rule, service);
+        } else {
+            answer(INVALID, "the route has no valid backend; see its status");
+        }
+    }
+
+    /** Returns the redirect among them, if there is one. */
+    private Filter.@Nullable Redirect apply(List<Filter> filters, String prefix) {
+        Filter.Redirect found = null;
+        for (Filter filter : filters) {
+            switch (filter) {
+                case Filter.Headers change when change.ofResponse() -> ofResponse.add(change);
+                case Filter.Headers change -> change(change, headers);
+                case Filter.Redirect redirect -> found = redirect;
+                case Filter.Rewrite(String hostname, Filter.PathChange change) -> {
+                    if (change.whole() != null || change.prefix() != null) {
+                        path = change.apply(asked, prefix);
+                    }
+                    if (!hostname.isEmpty()) {
+                        headers.set(HttpHeaders.HOST, hostname);
+                    }
+                }
+                case Filter.Mirror(ServiceBackendRef service, double share) -> {
+                    if (ThreadLocalRandom.current().nextDouble() < share) {
+                        mirrors.add(service);
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    private static void change(Filter.Headers change, MultiMap headers) {
+        change.remove().forEach(headers::remove);
+        change.set().forEach(headers::set);
+        change.add().forEach(headers::add);
+    }
+
+    private String withQuery(String target) {
+        return request.query() == null ? target : target + '?' + request.query();
+    }
+
+    private void redirect(Filter.Redirect redirect, String prefix) {
+        String target = withQuery(redirect.path().apply(asked, prefix));
+        HttpServerResponse response = request.resume().response().setStatusCode(redirect.code())
+                .putHeader(HttpHeaders.LOCATION, redirect.location(routes.secure(), host, routes.port(), target));
+        ofResponse.forEach(change -> change(change, response.headers()));
+        response.end();
+    }
+
+    private void forward(Rule rule, ServiceBackendRef service) {
+        List<Backend> some = choose(service, rule);
+        if (some.isEmpty()) {
+            answer(UNAVAILABLE, "no pod is ready to serve this");
+            return;
+        }
+        String uri = withQuery(path);
+        ProxyRequest passage = new ProxyRequest(request.method(), uri, headers, some,
+                head -> ofResponse.forEach(change -> change(change, head)),
+                failure -> IngressHandler.refuse(request, failure));
+        HttpServerRequest front = mirrors.isEmpty() || ReverseProxy.asksForUpgrade(request)
+                ? request
+                : new MirroredRequest(request, body -> mirrors.forEach(mirror -> choose(mirror, rule).stream()
+                        .limit(1)
+                        .forEach(backend -> relay.mirror(backend, passage, body))));
+        if (rule.timeout() instanceof Duration timeout) {
+            relay.pass(front, passage, timeout);
+        } else {
+            relay.pass(front, passage);
+        }
+    }
+
+    /** gRPC needs HTTP/2, whatever the Service's port says. */
+    private List<Backend> choose(ServiceBackendRef service, Rule rule) {
+        List<Backend> all = backends.find(service);
+        List<Backend> some = all.isEmpty() ? all : BackendTable.choose(all, ThreadLocalRandom.current().nextInt(), MOST_TRIED);
+        return rule.grpc()
+                ? some.stream()
+                        .map(each -> each.protocol() == Backend.Protocol.HTTP ? new Backend(each.host(), each.port(), Backend.Protocol.H2C) : each)
+                        .toList()
+                : some;
+    }
+
+    private void answer(int code, String why) {
+        if (compared.isGrpc() && code != MISDIRECTED) {
+            request.resume().response()
+                    .putHeader("content-type", "application/grpc")
+                    .putHeader("grpc-status", code == NOT_FOUND ? "12" : "14") // UNIMPLEMENTED, UNAVAILABLE
+                    .putHeader("grpc-message", why)
+                    .end();
+        } else {
+            IngressHandler.answer(request, code, why);
+        }
+    }
+}

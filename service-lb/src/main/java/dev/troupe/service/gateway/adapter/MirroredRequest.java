@@ -1,0 +1,49 @@
+package dev.troupe.service.gateway.adapter;
+
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.http.HttpServerRequestInternal;
+import io.vertx.core.internal.http.HttpServerRequestWrapper;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A request whose body is also collected while it is forwarded, for its mirrors. */
+final class MirroredRequest extends HttpServerRequestWrapper {
+    /** Requests with larger bodies are not mirrored. */
+    private static final int MOST_BYTES = 1024 * 1024;
+
+    private final Consumer<Buffer> complete;
+    private @Nullable Buffer body = Buffer.buffer();
+
+    /** @param complete receives the whole body */
+    MirroredRequest(HttpServerRequest request, Consumer<Buffer> complete) {
+        super((HttpServerRequestInternal) request);
+        this.complete = complete;
+    }
+
+    @Override
+    public HttpServerRequest handler(@Nullable Handler<Buffer> handler) {
+        super.handler(chunk -> {
+            body = body == null || body.length() + chunk.length() > MOST_BYTES ? null : body.appendBuffer(chunk);
+            if (handler != null) {
+                handler.handle(chunk);
+            }
+        });
+        return this;
+    }
+
+    @Override
+    public HttpServerRequest endHandler(@Nullable Handler<Void> handler) {
+        super.endHandler(end -> {
+            if (handler != null) {
+                handler.handle(end);
+            }
+            if (body != null) {
+                complete.accept(body);
+                body = null;
+            }
+        });
+        return this;
+    }
+}
