@@ -224,7 +224,7 @@ final class ProxyExchange {
             // The message would quote the header, which can be a cookie.
             LOG.debug(
                     "a response has a malformed head: {}", malformed.getClass().getName());
-            closeOrReset(request);
+            ReverseProxy.closeOrReset(request);
             out.headers().clear();
             answered = false;
             refuse(ProxyFailure.Kind.BROKEN, passage.backends().getFirst(), malformed);
@@ -309,15 +309,6 @@ final class ProxyExchange {
         }
     }
 
-    /** Other requests may use the same HTTP/2 connection. */
-    private static void closeOrReset(HttpClientRequest request) {
-        if (request.version() == HttpVersion.HTTP_2) {
-            request.reset();
-        } else {
-            request.connection().close();
-        }
-    }
-
     private void head(HttpClientResponse answer, HttpServerResponse out) {
         HopByHopHeaders.copy(answer.headers(), out.headers());
         passage.answered().accept(out.headers());
@@ -360,11 +351,23 @@ final class ProxyExchange {
         passage.refused().accept(new ProxyFailure(kind, backend, cause));
     }
 
+    void expire() {
+        if (answered && back != null) {
+            finish(back, false);
+        } else if (!over) {
+            refuse(ProxyFailure.Kind.LATE, passage.backends().getFirst(), new TimeoutException("no response in time"));
+            release();
+        }
+    }
+
     /** The client has disconnected. */
     private void abandon() {
-        if (over) {
-            return;
+        if (!over) {
+            release();
         }
+    }
+
+    private void release() {
         over = true;
         letThrough();
         if (back != null) {

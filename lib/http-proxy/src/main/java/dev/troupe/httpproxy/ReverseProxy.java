@@ -2,12 +2,15 @@ package dev.troupe.httpproxy;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,7 +35,10 @@ public final class ReverseProxy {
     /** To one backend; each handles as many requests as the backend allows. */
     private static final int MAX_HTTP2_CONNECTIONS = 16;
 
+    private static final Duration FOR_EVER = Duration.ofDays(365);
+
     private final Vertx vertx;
+    private final Mirrors mirrors = new Mirrors();
     private final HttpClientAgent client;
     private final HttpClientAgent http2Client;
     private final ProxySettings settings;
@@ -103,6 +109,39 @@ public final class ReverseProxy {
     public void pass(HttpServerRequest request, ProxyRequest passage) {
         Context context = vertx.getOrCreateContext();
         new ProxyExchange(context, this, settings, request, passage).begin();
+    }
+
+    /**
+     * As {@link #pass(HttpServerRequest, ProxyRequest)}, with a time limit in the place of the usual one.
+     *
+     * @param limit until the end of the response, or until an upgrade; zero for none
+     */
+    public void pass(HttpServerRequest request, ProxyRequest passage, Duration limit) {
+        ProxySettings patient = new ProxySettings(
+                settings.connectTimeout(),
+                limit.isZero() ? FOR_EVER : limit,
+                settings.keepAlive(),
+                settings.maxConnections());
+        ProxyExchange exchange = new ProxyExchange(vertx.getOrCreateContext(), this, patient, request, passage);
+        if (!limit.isZero()) {
+            long timer = vertx.setTimer(limit.toMillis(), fired -> exchange.expire());
+            ResponseTracker.whenEnded(request, () -> vertx.cancelTimer(timer));
+        }
+        exchange.begin();
+    }
+
+    /** Sends a copy of a request, and discards the response. Copies are dropped while too many wait; on the event loop. */
+    public void mirror(Backend backend, ProxyRequest passage, Buffer body) {
+        mirrors.send(client(backend), backend, passage, body);
+    }
+
+    /** Other requests may use the same HTTP/2 connection. */
+    static void closeOrReset(HttpClientRequest request) {
+        if (request.version() == HttpVersion.HTTP_2) {
+            request.reset();
+        } else {
+            request.connection().close();
+        }
     }
 
     /** The name of all backends in TLS; null for their addresses. */

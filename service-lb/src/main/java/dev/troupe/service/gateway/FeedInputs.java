@@ -5,6 +5,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.gateway.adapter.GatewayCertificates;
 import dev.troupe.service.gateway.plan.GatewayInputs;
 import java.util.HashSet;
 import java.util.List;

@@ -47,7 +47,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class GatewayController implements Reconciler<String> {
     private static final String ALL = "gateways";
-    private static final ResourceKey DEFINITION = ResourceKey.clusterScoped(Resources.CUSTOM_RESOURCE_DEFINITIONS, Gateways.CLASSES);
+    private static final ResourceKey DEFINITION =
+            ResourceKey.clusterScoped(Resources.CUSTOM_RESOURCE_DEFINITIONS, Gateways.CLASSES);
     private static final ResourceKey DEFAULT_CLASS = ResourceKey.clusterScoped(Gateways.CLASSES, "troupe");
     /** So long a new Service may wait for a pool, before its Gateway shows an address that only the cluster can reach. */
     private static final Duration POOL_WAIT = Duration.ofSeconds(10);
@@ -84,9 +85,12 @@ public final class GatewayController implements Reconciler<String> {
         if (inUse) {
             watchesAll = true;
             filters.add(FeedFilter.of(Resources.NODES));
-            filters.add(FeedFilter.of(Resources.SERVICES).matching(each -> isManaged(each) || inputs.isNamed(each.key())));
+            filters.add(
+                    FeedFilter.of(Resources.SERVICES).matching(each -> isManaged(each) || inputs.isNamed(each.key())));
             filters.add(FeedFilter.of(Resources.ENDPOINT_SLICES).matching(GatewayController::isManaged));
-            Stream.of(Resources.SECRETS, Resources.NAMESPACES, Resources.CONFIG_MAPS).map(inputs::named).forEach(filters::add);
+            Stream.of(Resources.SECRETS, Resources.NAMESPACES, Resources.CONFIG_MAPS)
+                    .map(inputs::named)
+                    .forEach(filters::add);
         }
         return filters;
     }
@@ -133,7 +137,8 @@ public final class GatewayController implements Reconciler<String> {
         }
         List<CompletionStage<ReconcileResult>> writes = new ArrayList<>(List.of(defaultClass()));
         plan.classes().forEach(each -> writes.add(status(each, GatewayStatus.ofClass(each, now))));
-        plan.routes().forEach((route, parents) -> writes.add(status(route, GatewayStatus.ofRoute(route, parents, now))));
+        plan.routes()
+                .forEach((route, parents) -> writes.add(status(route, GatewayStatus.ofRoute(route, parents, now))));
         ProxyPorts stored = ProxyPorts.read(inputs);
         ProxyPorts ports = stored.allocate(plan);
         if (!ports.equals(stored)) {
@@ -144,15 +149,18 @@ public final class GatewayController implements Reconciler<String> {
         for (Gateway gateway : plan.gateways()) {
             if (ports.equals(stored)) {
                 GatewayStatus.Reach reach = expose(gateway, ports, wanted, writes, now);
-                writes.add(status(gateway.object(), GatewayStatus.ofGateway(gateway, reach, ports, nodes.values(), now)));
+                writes.add(
+                        status(gateway.object(), GatewayStatus.ofGateway(gateway, reach, ports, nodes.values(), now)));
             }
         }
         if (ports.equals(stored)) {
             refusals.keySet().retainAll(wanted);
             managed.values().stream()
-                    .filter(each -> !wanted.contains(each.key()) && !each.header().terminating())
+                    .filter(each ->
+                            !wanted.contains(each.key()) && !each.header().terminating())
                     .filter(each -> !each.metadata().ownerReferences().isEmpty())
-                    .forEach(each -> writes.add(ReconcileResult.of(writer.delete(each.key(), each.header().uid()))));
+                    .forEach(each -> writes.add(ReconcileResult.of(
+                            writer.delete(each.key(), each.header().uid()))));
         }
         inputs.forgetOthers();
         return ReconcileResult.all(writes);
@@ -166,17 +174,22 @@ public final class GatewayController implements Reconciler<String> {
                 || parts.feed().find(DEFAULT_CLASS).isPresent()) {
             return ReconcileResult.nothing();
         }
-        String version = definition.view().at("/spec/versions").valueStream()
+        String version = definition
+                .view()
+                .at("/spec/versions")
+                .valueStream()
                 .filter(each -> each.path("storage").asBoolean())
                 .map(each -> Json.text(each, "name"))
                 .findFirst()
                 .orElse("v1");
-        ObjectNode object = Json.object().put("apiVersion", Gateways.GROUP + '/' + version).put("kind", "GatewayClass");
+        ObjectNode object =
+                Json.object().put("apiVersion", Gateways.GROUP + '/' + version).put("kind", "GatewayClass");
         object.putObject("metadata").put("name", DEFAULT_CLASS.name());
         object.putObject("spec").put("controllerName", Gateways.CONTROLLER);
         // 404 means here that the entity's node does not know the kind yet.
         return writer.create(DEFAULT_CLASS, object)
-                .handle((written, refused) -> refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
+                .handle((written, refused) ->
+                        refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
     }
 
     private CompletionStage<ReconcileResult> store(ProxyPorts ports) {
@@ -191,7 +204,11 @@ public final class GatewayController implements Reconciler<String> {
 
     /** Writes the Service and its slices, and adds their keys to {@code wanted}. */
     private GatewayStatus.Reach expose(
-            Gateway gateway, ProxyPorts ports, Set<ResourceKey> wanted, List<CompletionStage<ReconcileResult>> writes, Instant now) {
+            Gateway gateway,
+            ProxyPorts ports,
+            Set<ResourceKey> wanted,
+            List<CompletionStage<ReconcileResult>> writes,
+            Instant now) {
         ResourceKey key = GatewayService.key(gateway.object().key());
         StoredObject present = inputs.find(key).orElse(null);
         String name = "The Service " + key.name();
@@ -205,25 +222,35 @@ public final class GatewayController implements Reconciler<String> {
         wanted.add(key);
         if (present == null || !same(service, present.tree())) {
             writes.add(ReconcileResult.of((present == null ? writer.create(key, service) : writer.update(key, service))
-                    .whenComplete((written, refused) -> refusals.put(key, refused == null ? "" : ": " + Failures.text(refused)))));
+                    .whenComplete((written, refused) ->
+                            refusals.put(key, refused == null ? "" : ": " + Failures.text(refused)))));
         }
         if (present == null) {
             return new GatewayStatus.Reach(List.of(), name + " is not created yet" + refusals.getOrDefault(key, ""));
         }
         for (ObjectNode slice : GatewayService.slices(gateway, ports, present, nodes.values())) {
-            ResourceKey sliceKey = new ResourceKey(Resources.ENDPOINT_SLICES, key.namespace(), ObjectMetaView.of(slice).name());
+            ResourceKey sliceKey = new ResourceKey(
+                    Resources.ENDPOINT_SLICES,
+                    key.namespace(),
+                    ObjectMetaView.of(slice).name());
             wanted.add(sliceKey);
             writes.add(slice(sliceKey, slice, present));
         }
         boolean balanced = !GatewayService.balancers(present).isEmpty();
-        Duration wait = Duration.between(now, present.metadata().creationTimestamp().plus(POOL_WAIT));
-        if (!balanced && wait.isPositive() && !inputs.all(Resources.IP_ADDRESS_POOLS).isEmpty()) {
+        Duration wait =
+                Duration.between(now, present.metadata().creationTimestamp().plus(POOL_WAIT));
+        if (!balanced
+                && wait.isPositive()
+                && !inputs.all(Resources.IP_ADDRESS_POOLS).isEmpty()) {
             writes.add(CompletableFuture.completedFuture(ReconcileResult.again(wait)));
             return new GatewayStatus.Reach(List.of(), name + " waits for an address of a pool");
         }
-        return new GatewayStatus.Reach(GatewayService.addresses(present, nodes.values()),
-                name + (balanced ? " has an address of a load balancer"
-                        : " has no address of an IPAddressPool; clients outside the cluster can use its node ports"));
+        return new GatewayStatus.Reach(
+                GatewayService.addresses(present, nodes.values()),
+                name
+                        + (balanced
+                                ? " has an address of a load balancer"
+                                : " has no address of an IPAddressPool; clients outside the cluster can use its node ports"));
     }
 
     private CompletionStage<ReconcileResult> slice(ResourceKey key, ObjectNode slice, StoredObject service) {
@@ -232,7 +259,9 @@ public final class GatewayController implements Reconciler<String> {
             return ReconcileResult.of(writer.create(key, slice));
         }
         boolean right = GatewayService.isOwner(service, present)
-                && Stream.of("endpoints", "ports").allMatch(field -> same(slice.path(field), present.view().path(field)));
+                && Stream.of("endpoints", "ports")
+                        .allMatch(
+                                field -> same(slice.path(field), present.view().path(field)));
         return right ? ReconcileResult.nothing() : ReconcileResult.of(writer.update(key, slice));
     }
 
@@ -251,6 +280,11 @@ public final class GatewayController implements Reconciler<String> {
     /** An empty list is as good as none, and numbers are equal whatever their class. */
     private static boolean same(JsonNode wanted, JsonNode present) {
         return (wanted.isEmpty() && present.isMissingNode())
-                || wanted.equals((one, other) -> one.equals(other) || (one.isNumber() && other.isNumber() && one.asLong() == other.asLong()) ? 0 : 1, present);
+                || wanted.equals(
+                        (one, other) -> one.equals(other)
+                                        || (one.isNumber() && other.isNumber() && one.asLong() == other.asLong())
+                                ? 0
+                                : 1,
+                        present);
     }
 }

@@ -92,12 +92,19 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
      * @param taken receives ports that others use
      * @param reachability tells which machines' endpoints to avoid
      */
-    public record Parts(IngressSettings settings, String node, ChangeFeed feed, ObjectClient objects, InstantSource clock,
-            TakenPorts taken, Reachability reachability) {}
+    public record Parts(
+            IngressSettings settings,
+            String node,
+            ChangeFeed feed,
+            ObjectClient objects,
+            InstantSource clock,
+            TakenPorts taken,
+            Reachability reachability) {}
 
     /** Creates an actor that restarts with a back-off after a failure. */
     public static Behavior<Command> create(Parts parts) {
-        Behavior<Command> proxy = Behaviors.setup(context -> Behaviors.withTimers(timers -> new GatewayProxy(context, timers, parts)));
+        Behavior<Command> proxy =
+                Behaviors.setup(context -> Behaviors.withTimers(timers -> new GatewayProxy(context, timers, parts)));
         return Behaviors.supervise(proxy).onFailure(BackOff.HOST.restart());
     }
 
@@ -154,7 +161,9 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
             case Resources.NODES -> {}
             case Resources.ENDPOINT_SLICES -> {
                 stale.add(serviceOf(change.object()));
-                Stream.ofNullable(change.previous()).map(GatewayProxy::serviceOf).forEach(stale::add);
+                Stream.ofNullable(change.previous())
+                        .map(GatewayProxy::serviceOf)
+                        .forEach(stale::add);
             }
             case Resources.SERVICES -> {
                 stale.add(key);
@@ -168,7 +177,9 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
     /** The slice itself if it has no Service: no route names that. */
     private static ResourceKey serviceOf(StoredObject slice) {
         String service = slice.header().labels().getOrDefault(ServiceEndpoints.SERVICE_LABEL, "");
-        return service.isEmpty() ? slice.key() : new ResourceKey(Resources.SERVICES, slice.key().namespace(), service);
+        return service.isEmpty()
+                ? slice.key()
+                : new ResourceKey(Resources.SERVICES, slice.key().namespace(), service);
     }
 
     private void updateAfter(Duration delay) {
@@ -190,10 +201,16 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
             released();
         } else if (server == null) {
             ActorRef<Command> me = getContext().getSelf();
-            server = new GatewayServer(parts.settings(), backends, inputs.certificates(), parts.taken(), () -> me.tell(new Update()));
+            server = new GatewayServer(
+                    parts.settings(), backends, inputs.certificates(), parts.taken(), () -> me.tell(new Update()));
         }
         if (self != null) {
-            report(self, server == null ? Set.of() : server.serve(tables, ProxyNode.of(self).addresses().values()));
+            report(
+                    self,
+                    server == null
+                            ? Set.of()
+                            : server.serve(
+                                    tables, ProxyNode.of(self).addresses().values()));
         }
         before.stream().filter(key -> !services.contains(key)).forEach(key -> backends.remove(name(key)));
     }
@@ -206,7 +223,9 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
         services = plan.services();
         if (!followsAll && !plan.gateways().isEmpty()) {
             followsAll = true;
-            Stream.of(Resources.SERVICES, Resources.SECRETS, Resources.NAMESPACES, Resources.CONFIG_MAPS).map(inputs::named).forEach(filters::add);
+            Stream.of(Resources.SERVICES, Resources.SECRETS, Resources.NAMESPACES, Resources.CONFIG_MAPS)
+                    .map(inputs::named)
+                    .forEach(filters::add);
             filters.add(FeedFilter.of(Resources.ENDPOINT_SLICES).matching(slice -> inputs.isNamed(serviceOf(slice))));
             followMore(List.copyOf(filters));
             ActorRef<Command> me = getContext().getSelf();
@@ -222,12 +241,18 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
         if (stale.isEmpty()) {
             return;
         }
-        Map<ResourceKey, List<JsonNode>> slices = parts.feed()
+        Map<ResourceKey, List<JsonNode>> slices = parts
+                .feed()
                 .list(FeedFilter.of(Resources.ENDPOINT_SLICES).matching(slice -> stale.contains(serviceOf(slice))))
-                .objects().stream()
-                .collect(Collectors.groupingBy(GatewayProxy::serviceOf, Collectors.mapping(StoredObject::view, Collectors.toList())));
+                .objects()
+                .stream()
+                .collect(Collectors.groupingBy(
+                        GatewayProxy::serviceOf, Collectors.mapping(StoredObject::view, Collectors.toList())));
         for (ResourceKey key : stale) {
-            parts.feed().find(key).ifPresent(service -> backends.put(name(key), service.view(), slices.getOrDefault(key, List.of()), unreachable));
+            parts.feed()
+                    .find(key)
+                    .ifPresent(service ->
+                            backends.put(name(key), service.view(), slices.getOrDefault(key, List.of()), unreachable));
         }
         stale.clear();
     }
@@ -245,9 +270,13 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
         reporting = true;
         ObjectNode patch = Json.object();
         patch.putObject("metadata").putObject("annotations").put(ProxyPorts.OPEN, ports.isEmpty() ? null : ports);
-        WriteOptions options = WriteOptions.internal("gateway-proxy", parts.clock().instant());
-        getContext().pipeToSelf(
-                parts.objects().write(new WriteRequest.Patch(node, "", WriteRequest.PatchType.MERGE, Json.write(patch), options)),
-                (written, failure) -> new Reported(failure));
+        WriteOptions options =
+                WriteOptions.internal("gateway-proxy", parts.clock().instant());
+        getContext()
+                .pipeToSelf(
+                        parts.objects()
+                                .write(new WriteRequest.Patch(
+                                        node, "", WriteRequest.PatchType.MERGE, Json.write(patch), options)),
+                        (written, failure) -> new Reported(failure));
     }
 }

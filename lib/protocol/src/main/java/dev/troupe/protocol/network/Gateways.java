@@ -33,7 +33,8 @@ public final class Gateways {
     public static final String CONTROLLER = "troupe.dev/gateway";
 
     /** The ConfigMap that gives each port of each Gateway a port of the nodes. */
-    public static final ResourceKey PORTS = new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-gateway-ports");
+    public static final ResourceKey PORTS =
+            new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-gateway-ports");
 
     private Gateways() {}
 
@@ -55,9 +56,11 @@ public final class Gateways {
      */
     public static Optional<ResourceKey> target(JsonNode reference, String kind, String resource, String namespace) {
         String name = Json.text(reference, "name");
-        boolean fits = Json.text(reference, "group").isEmpty() && reference.path("kind").asText(kind).equals(kind);
+        boolean fits = Json.text(reference, "group").isEmpty()
+                && reference.path("kind").asText(kind).equals(kind);
         return fits && !name.isEmpty()
-                ? Optional.of(new ResourceKey(resource, reference.path("namespace").asText(namespace), name))
+                ? Optional.of(
+                        new ResourceKey(resource, reference.path("namespace").asText(namespace), name))
                 : Optional.empty();
     }
 
@@ -85,7 +88,10 @@ public final class Gateways {
     /** What every node needs to serve a Gateway: its ports, and the Secrets that its HTTPS listeners may use. */
     public static Set<ResourceKey> needs(StoredObject gateway, ChangeFeed feed) {
         String name = className(gateway);
-        if (name.isEmpty() || feed.find(ResourceKey.clusterScoped(CLASSES, name)).filter(Gateways::isOurs).isEmpty()) {
+        if (name.isEmpty()
+                || feed.find(ResourceKey.clusterScoped(CLASSES, name))
+                        .filter(Gateways::isOurs)
+                        .isEmpty()) {
             return Set.of();
         }
         List<StoredObject> grants = feed.list(FeedFilter.of(GRANTS)).objects();

@@ -33,7 +33,9 @@ final class FirstRequestGuard extends ChannelInboundHandlerAdapter {
             return;
         }
         Runnable close = channel::close;
-        waiting.put(channel, context.executor().schedule(close, settings.idleTimeout().toMillis(), TimeUnit.MILLISECONDS));
+        waiting.put(
+                channel,
+                context.executor().schedule(close, settings.idleTimeout().toMillis(), TimeUnit.MILLISECONDS));
         context.fireChannelRead(channel);
         channel.closeFuture().addListener(closed -> release(channel));
     }

@@ -31,11 +31,13 @@ public final class GatewayCertificates {
     }
 
     /** The first certificate that has the name, else the first of all; null if there is none. */
-    @Nullable KeyManagerFactory choose(List<StoredObject> secrets, String serverName) {
+    @Nullable
+    KeyManagerFactory choose(List<StoredObject> secrets, String serverName) {
         String wildcard = '*' + serverName.substring(Math.max(0, serverName.indexOf('.')));
         List<Parsed> all = secrets.stream().map(this::read).toList();
         return all.stream()
-                .filter(each -> each.names().contains(serverName) || each.names().contains(wildcard))
+                .filter(each ->
+                        each.names().contains(serverName) || each.names().contains(wildcard))
                 .findFirst()
                 .or(() -> all.stream().findFirst())
                 .map(Parsed::keys)
@@ -43,7 +45,9 @@ public final class GatewayCertificates {
     }
 
     private Parsed read(StoredObject secret) {
-        return parsed.compute(secret.key(), (key, known) -> known != null && known.revision() == secret.revision() ? known : parse(secret));
+        return parsed.compute(
+                secret.key(),
+                (key, known) -> known != null && known.revision() == secret.revision() ? known : parse(secret));
     }
 
     private static Parsed parse(StoredObject secret) {

@@ -125,7 +125,9 @@ final class GatewayExchange {
 
     private void redirect(Filter.Redirect redirect, String prefix) {
         String target = withQuery(redirect.path().apply(asked, prefix));
-        HttpServerResponse response = request.resume().response().setStatusCode(redirect.code())
+        HttpServerResponse response = request.resume()
+                .response()
+                .setStatusCode(redirect.code())
                 .putHeader(HttpHeaders.LOCATION, redirect.location(routes.secure(), host, routes.port(), target));
         ofResponse.forEach(change -> change(change, response.headers()));
         response.end();
@@ -138,14 +140,20 @@ final class GatewayExchange {
             return;
         }
         String uri = withQuery(path);
-        ProxyRequest passage = new ProxyRequest(request.method(), uri, headers, some,
+        ProxyRequest passage = new ProxyRequest(
+                request.method(),
+                uri,
+                headers,
+                some,
                 head -> ofResponse.forEach(change -> change(change, head)),
                 failure -> IngressHandler.refuse(request, failure));
         HttpServerRequest front = mirrors.isEmpty() || ReverseProxy.asksForUpgrade(request)
                 ? request
-                : new MirroredRequest(request, body -> mirrors.forEach(mirror -> choose(mirror, rule).stream()
-                        .limit(1)
-                        .forEach(backend -> relay.mirror(backend, passage, body))));
+                : new MirroredRequest(
+                        request,
+                        body -> mirrors.forEach(mirror -> choose(mirror, rule).stream()
+                                .limit(1)
+                                .forEach(backend -> relay.mirror(backend, passage, body))));
         if (rule.timeout() instanceof Duration timeout) {
             relay.pass(front, passage, timeout);
         } else {
@@ -156,17 +164,22 @@ final class GatewayExchange {
     /** gRPC needs HTTP/2, whatever the Service's port says. */
     private List<Backend> choose(ServiceBackendRef service, Rule rule) {
         List<Backend> all = backends.find(service);
-        List<Backend> some = all.isEmpty() ? all : BackendTable.choose(all, ThreadLocalRandom.current().nextInt(), MOST_TRIED);
+        List<Backend> some = all.isEmpty()
+                ? all
+                : BackendTable.choose(all, ThreadLocalRandom.current().nextInt(), MOST_TRIED);
         return rule.grpc()
                 ? some.stream()
-                        .map(each -> each.protocol() == Backend.Protocol.HTTP ? new Backend(each.host(), each.port(), Backend.Protocol.H2C) : each)
+                        .map(each -> each.protocol() == Backend.Protocol.HTTP
+                                ? new Backend(each.host(), each.port(), Backend.Protocol.H2C)
+                                : each)
                         .toList()
                 : some;
     }
 
     private void answer(int code, String why) {
         if (compared.isGrpc() && code != MISDIRECTED) {
-            request.resume().response()
+            request.resume()
+                    .response()
                     .putHeader("content-type", "application/grpc")
                     .putHeader("grpc-status", code == NOT_FOUND ? "12" : "14") // UNIMPLEMENTED, UNAVAILABLE
                     .putHeader("grpc-message", why)

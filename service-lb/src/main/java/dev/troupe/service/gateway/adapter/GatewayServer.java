@@ -49,7 +49,11 @@ public final class GatewayServer {
 
     /** @param opened runs on any thread when a port has been opened */
     public GatewayServer(
-            IngressSettings settings, BackendTable backends, GatewayCertificates certificates, TakenPorts taken, Runnable opened) {
+            IngressSettings settings,
+            BackendTable backends,
+            GatewayCertificates certificates,
+            TakenPorts taken,
+            Runnable opened) {
         this.settings = settings;
         this.certificates = certificates;
         this.taken = taken;
@@ -107,7 +111,8 @@ public final class GatewayServer {
     private void renew(Endpoint endpoint, HttpServer server, Map<String, List<StoredObject>> secrets) {
         if (!secrets.equals(loaded.put(endpoint, secrets))) {
             server.updateSSLOptions(options(endpoint).getSslOptions(), true)
-                    .onFailure(failure -> LOG.warn("cannot renew the certificates of port {}", endpoint.port(), failure));
+                    .onFailure(
+                            failure -> LOG.warn("cannot renew the certificates of port {}", endpoint.port(), failure));
         }
     }
 
@@ -149,7 +154,9 @@ public final class GatewayServer {
         }
 
         private @Nullable KeyManagerFactory forName(String name) {
-            return tables.get(port) instanceof PortRoutes routes ? certificates.choose(routes.certificates(name), name) : null;
+            return tables.get(port) instanceof PortRoutes routes
+                    ? certificates.choose(routes.certificates(name), name)
+                    : null;
         }
     }
 }

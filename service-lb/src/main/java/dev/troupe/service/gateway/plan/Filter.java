@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A filter of a rule or of a backend. */
 public sealed interface Filter {
     /** Changes the headers of the response, or else of the request. */
-    record Headers(boolean ofResponse, Map<String, String> set, Map<String, String> add, List<String> remove) implements Filter {}
+    record Headers(boolean ofResponse, Map<String, String> set, Map<String, String> add, List<String> remove)
+            implements Filter {}
 
     /** @param hostname empty to keep it */
     record Rewrite(String hostname, PathChange path) implements Filter {}

@@ -22,26 +22,39 @@ public final class Gateway {
 
     Gateway(StoredObject object, StoredObject gatewayClass, List<StoredObject> grants, GatewayInputs inputs) {
         this.object = object;
-        this.listeners = object.view().at("/spec/listeners").valueStream()
+        this.listeners = object.view()
+                .at("/spec/listeners")
+                .valueStream()
                 .map(listener -> Listener.of(listener, object, grants, inputs))
                 .toList();
         this.accepted = accepted(object.view().path("spec"), gatewayClass, listeners);
     }
 
     private static Verdict accepted(JsonNode spec, StoredObject gatewayClass, List<Listener> listeners) {
-        if (spec.path("infrastructure").has("parametersRef") || !GatewayStatus.accepted(gatewayClass).holds()) {
-            return Verdict.no(Verdict.ACCEPTED, "InvalidParameters", "The Gateway or its class has a parametersRef; Troupe takes none");
+        if (spec.path("infrastructure").has("parametersRef")
+                || !GatewayStatus.accepted(gatewayClass).holds()) {
+            return Verdict.no(
+                    Verdict.ACCEPTED,
+                    "InvalidParameters",
+                    "The Gateway or its class has a parametersRef; Troupe takes none");
         }
         for (JsonNode address : spec.path("addresses")) {
             if (!address.path("type").asText("IPAddress").equals("IPAddress")) {
-                return Verdict.no(Verdict.ACCEPTED, "UnsupportedAddress", "Only addresses of the type IPAddress are supported");
+                return Verdict.no(
+                        Verdict.ACCEPTED, "UnsupportedAddress", "Only addresses of the type IPAddress are supported");
             }
         }
-        List<String> invalid = listeners.stream().filter(each -> !each.isValid()).map(Listener::name).toList();
+        List<String> invalid = listeners.stream()
+                .filter(each -> !each.isValid())
+                .map(Listener::name)
+                .toList();
         return invalid.isEmpty()
                 ? Verdict.yes(Verdict.ACCEPTED, "The Gateway is valid")
-                : new Verdict(Verdict.ACCEPTED, listeners.stream().anyMatch(each -> each.accepted().holds()),
-                        "ListenersNotValid", "These listeners are not valid: " + String.join(", ", invalid));
+                : new Verdict(
+                        Verdict.ACCEPTED,
+                        listeners.stream().anyMatch(each -> each.accepted().holds()),
+                        "ListenersNotValid",
+                        "These listeners are not valid: " + String.join(", ", invalid));
     }
 
     public StoredObject object() {
@@ -62,7 +75,9 @@ public final class Gateway {
 
     /** The addresses that its spec asks for. */
     List<String> requestedAddresses() {
-        return object.view().at("/spec/addresses").valueStream()
+        return object.view()
+                .at("/spec/addresses")
+                .valueStream()
                 .map(address -> Json.text(address, "value"))
                 .filter(value -> !value.isEmpty())
                 .map(value -> IpAddress.read(value).map(IpAddress::toString).orElse(value))
@@ -85,22 +100,30 @@ public final class Gateway {
         if (named.isEmpty()) {
             return Verdict.no(Verdict.ACCEPTED, "NoMatchingParent", "No listener has this sectionName and port");
         }
-        List<Listener> allowing = named.stream().filter(each -> each.allows(route.object(), object.key().namespace(), inputs)).toList();
+        List<Listener> allowing = named.stream()
+                .filter(each -> each.allows(route.object(), object.key().namespace(), inputs))
+                .toList();
         if (allowing.isEmpty()) {
-            return Verdict.no(Verdict.ACCEPTED, "NotAllowedByListeners", "No listener allows routes of this kind and namespace");
+            return Verdict.no(
+                    Verdict.ACCEPTED, "NotAllowedByListeners", "No listener allows routes of this kind and namespace");
         }
-        List<Listener> matching = allowing.stream().filter(each -> !hostnames(each, route).isEmpty()).toList();
+        List<Listener> matching = allowing.stream()
+                .filter(each -> !hostnames(each, route).isEmpty())
+                .toList();
         if (matching.isEmpty()) {
-            return Verdict.no(Verdict.ACCEPTED, "NoMatchingListenerHostname", "No listener has one of the route's hostnames");
+            return Verdict.no(
+                    Verdict.ACCEPTED, "NoMatchingListenerHostname", "No listener has one of the route's hostnames");
         }
         if (route.isAllInvalid()) {
             return Verdict.no(Verdict.ACCEPTED, "UnsupportedValue", route.problems());
         }
-        matching.forEach(each -> attached.computeIfAbsent(each.name(), name -> new LinkedHashSet<>()).add(route));
+        matching.forEach(each -> attached.computeIfAbsent(each.name(), name -> new LinkedHashSet<>())
+                .add(route));
         return Verdict.yes(Verdict.ACCEPTED, "The route is attached");
     }
 
     static Set<String> hostnames(Listener listener, Route route) {
-        return Hostnames.common(listener.hostname(), Json.texts(route.object().view().at("/spec/hostnames")));
+        return Hostnames.common(
+                listener.hostname(), Json.texts(route.object().view().at("/spec/hostnames")));
     }
 }

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 
 /** All that Troupe serves of Gateway API. The controller and every node compute it from the same objects. */
 public final class GatewayPlan {
-    private static final Comparator<StoredObject> OLDEST_FIRST =
-            Comparator.<StoredObject, String>comparing(route -> route.metadata().creationTimestampText())
-                    .thenComparing(route -> route.key().namespace() + '/' + route.key().name());
+    private static final Comparator<StoredObject> OLDEST_FIRST = Comparator.<StoredObject, String>comparing(
+                    route -> route.metadata().creationTimestampText())
+            .thenComparing(route -> route.key().namespace() + '/' + route.key().name());
 
     private final Map<String, StoredObject> classes = new TreeMap<>();
     private final Map<String, Gateway> gateways = new TreeMap<>();
@@ -31,11 +31,15 @@ public final class GatewayPlan {
     public record Parent(JsonNode reference, List<Verdict> verdicts) {}
 
     public GatewayPlan(GatewayInputs inputs) {
-        inputs.all(Gateways.CLASSES).stream().filter(Gateways::isOurs).forEach(each -> classes.put(each.key().name(), each));
+        inputs.all(Gateways.CLASSES).stream()
+                .filter(Gateways::isOurs)
+                .forEach(each -> classes.put(each.key().name(), each));
         List<StoredObject> grants = inputs.all(Gateways.GRANTS);
         for (StoredObject gateway : inputs.all(Gateways.GATEWAYS)) {
             if (classes.get(Gateways.className(gateway)) instanceof StoredObject its) {
-                gateways.put(gateway.key().namespace() + '/' + gateway.key().name(), new Gateway(gateway, its, grants, inputs));
+                gateways.put(
+                        gateway.key().namespace() + '/' + gateway.key().name(),
+                        new Gateway(gateway, its, grants, inputs));
             }
         }
         Stream.concat(inputs.all(Gateways.HTTP_ROUTES).stream(), inputs.all(Gateways.GRPC_ROUTES).stream())
@@ -47,7 +51,8 @@ public final class GatewayPlan {
         List<Parent> parents = new ArrayList<>();
         Route route = null;
         for (JsonNode parent : object.view().at("/spec/parentRefs")) {
-            Gateway gateway = gateways.get(parent.path("namespace").asText(object.key().namespace()) + '/' + Json.text(parent, "name"));
+            Gateway gateway = gateways.get(
+                    parent.path("namespace").asText(object.key().namespace()) + '/' + Json.text(parent, "name"));
             if (gateway == null
                     || !parent.path("group").asText(Gateways.GROUP).equals(Gateways.GROUP)
                     || !parent.path("kind").asText("Gateway").equals("Gateway")) {

@@ -39,19 +39,24 @@ public final class GatewayService {
     public static ResourceKey key(ResourceKey gateway) {
         String name = "gateway-" + gateway.name();
         if (name.length() > LONGEST_NAME || name.contains(".")) {
-            name = name.substring(0, Math.min(name.length(), LONGEST_NAME - 9)).replace('.', '-') + '-' + Integer.toHexString(name.hashCode());
+            name = name.substring(0, Math.min(name.length(), LONGEST_NAME - 9)).replace('.', '-')
+                    + '-'
+                    + Integer.toHexString(name.hashCode());
         }
         return new ResourceKey(Resources.SERVICES, gateway.namespace(), name);
     }
 
     public static boolean isOwner(StoredObject owner, StoredObject object) {
-        return object.metadata().ownerReferences().stream().anyMatch(each -> each.uid().equals(owner.header().uid()));
+        return object.metadata().ownerReferences().stream()
+                .anyMatch(each -> each.uid().equals(owner.header().uid()));
     }
 
     /** The Service as it should be, with all that others have set in the present one; empty if the Gateway has no ports. */
     public static Optional<ObjectNode> service(Gateway gateway, ProxyPorts ports, @Nullable StoredObject present) {
         StoredObject owner = gateway.object();
-        ObjectNode service = present != null ? present.tree() : owned("v1", "Service", key(owner.key()).name(), owner);
+        ObjectNode service = present != null
+                ? present.tree()
+                : owned("v1", "Service", key(owner.key()).name(), owner);
         metadata(Json.child(service, "metadata"), owner);
         ObjectNode spec = Json.child(service, "spec").put("type", "LoadBalancer");
         if (present == null) {
@@ -68,7 +73,11 @@ public final class GatewayService {
         gateway.ports().forEach((number, listeners) -> {
             int target = ports.of(gateway, listeners.getFirst());
             if (target != 0) {
-                ObjectNode port = all.addObject().put("name", portName(number)).put("protocol", "TCP").put("port", number).put("targetPort", target);
+                ObjectNode port = all.addObject()
+                        .put("name", portName(number))
+                        .put("protocol", "TCP")
+                        .put("port", number)
+                        .put("targetPort", target);
                 before.valueStream()
                         .filter(old -> old.path("port").asInt() == number && old.has("nodePort"))
                         .forEach(old -> port.set("nodePort", old.path("nodePort")));
@@ -78,12 +87,14 @@ public final class GatewayService {
     }
 
     private static void metadata(ObjectNode metadata, StoredObject gateway) {
-        List<String> before = List.of(Json.text(metadata.path("annotations"), COPIED).split(",", -1));
+        List<String> before =
+                List.of(Json.text(metadata.path("annotations"), COPIED).split(",", -1));
         List<String> copied = new ArrayList<>();
         for (String field : List.of("labels", "annotations")) {
             ObjectNode values = Json.child(metadata, field);
             values.properties().removeIf(entry -> before.contains(field + ':' + entry.getKey()));
-            for (Map.Entry<String, JsonNode> entry : gateway.view().at("/spec/infrastructure").path(field).properties()) {
+            for (Map.Entry<String, JsonNode> entry :
+                    gateway.view().at("/spec/infrastructure").path(field).properties()) {
                 values.put(entry.getKey(), entry.getValue().asText());
                 copied.add(field + ':' + entry.getKey());
             }
@@ -100,20 +111,29 @@ public final class GatewayService {
     }
 
     /** One for each port and family, with the nodes that listen there. */
-    public static List<ObjectNode> slices(Gateway gateway, ProxyPorts ports, StoredObject service, Collection<ProxyNode> nodes) {
+    public static List<ObjectNode> slices(
+            Gateway gateway, ProxyPorts ports, StoredObject service, Collection<ProxyNode> nodes) {
         List<ObjectNode> slices = new ArrayList<>();
         gateway.ports().forEach((number, listeners) -> {
             int target = ports.of(gateway, listeners.getFirst());
             for (IpFamily family : IpFamily.values()) {
                 ArrayNode endpoints = endpoints(nodes, family, target);
                 if (!endpoints.isEmpty()) {
-                    String name = service.key().name() + '.' + number + '.' + family.apiName().toLowerCase(Locale.ROOT);
+                    String name = service.key().name()
+                            + '.'
+                            + number
+                            + '.'
+                            + family.apiName().toLowerCase(Locale.ROOT);
                     ObjectNode slice = owned("discovery.k8s.io/v1", "EndpointSlice", name, service);
                     Json.child(Json.child(slice, "metadata"), "labels")
                             .put(MANAGER_LABEL, MANAGER)
                             .put(ServiceEndpoints.SERVICE_LABEL, service.key().name());
                     slice.put("addressType", family.apiName()).set("endpoints", endpoints);
-                    slice.putArray("ports").addObject().put("name", portName(number)).put("protocol", "TCP").put("port", target);
+                    slice.putArray("ports")
+                            .addObject()
+                            .put("name", portName(number))
+                            .put("protocol", "TCP")
+                            .put("port", target);
                     slices.add(slice);
                 }
             }
@@ -125,7 +145,9 @@ public final class GatewayService {
         ArrayNode endpoints = Json.array();
         for (ProxyNode node : nodes) {
             // A slice takes no more.
-            if (node.serves(port) && endpoints.size() < 1000 && node.addresses().get(family) instanceof String address) {
+            if (node.serves(port)
+                    && endpoints.size() < 1000
+                    && node.addresses().get(family) instanceof String address) {
                 ObjectNode endpoint = endpoints.addObject().put("nodeName", node.name());
                 endpoint.putArray("addresses").add(address);
                 endpoint.putObject("conditions").put("ready", true);
@@ -138,16 +160,24 @@ public final class GatewayService {
 
     private static ObjectNode owned(String apiVersion, String kind, String name, StoredObject owner) {
         ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
-        object.putObject("metadata").put("namespace", owner.key().namespace()).put("name", name)
-                .putArray("ownerReferences").addObject()
-                .put("apiVersion", owner.apiVersion()).put("kind", owner.kind()).put("name", owner.key().name())
-                .put("uid", owner.header().uid()).put("controller", true);
+        object.putObject("metadata")
+                .put("namespace", owner.key().namespace())
+                .put("name", name)
+                .putArray("ownerReferences")
+                .addObject()
+                .put("apiVersion", owner.apiVersion())
+                .put("kind", owner.kind())
+                .put("name", owner.key().name())
+                .put("uid", owner.header().uid())
+                .put("controller", true);
         return object;
     }
 
     /** The addresses that a load balancer has given the Service: IP addresses or hostnames. */
     public static List<String> balancers(StoredObject service) {
-        return service.view().at("/status/loadBalancer/ingress").valueStream()
+        return service.view()
+                .at("/status/loadBalancer/ingress")
+                .valueStream()
                 .map(each -> each.has("ip") ? Json.text(each, "ip") : Json.text(each, "hostname"))
                 .filter(address -> !address.isEmpty())
                 .toList();
@@ -156,10 +186,12 @@ public final class GatewayService {
     /** The load balancer's addresses, else the cluster IPs; without those of a family that no node has. */
     public static List<String> addresses(StoredObject service, Collection<ProxyNode> nodes) {
         List<String> balancers = balancers(service);
-        return (balancers.isEmpty() ? Json.texts(service.view().at("/spec/clusterIPs")) : balancers).stream()
-                .filter(text -> IpAddress.read(text)
-                        .map(address -> nodes.stream().anyMatch(node -> node.addresses().containsKey(IpFamily.of(address))))
-                        .orElse(true))
-                .toList();
+        return (balancers.isEmpty() ? Json.texts(service.view().at("/spec/clusterIPs")) : balancers)
+                .stream()
+                        .filter(text -> IpAddress.read(text)
+                                .map(address -> nodes.stream()
+                                        .anyMatch(node -> node.addresses().containsKey(IpFamily.of(address))))
+                                .orElse(true))
+                        .toList();
     }
 }

@@ -20,15 +20,38 @@ import java.util.stream.Stream;
 public final class GatewayStatus {
     /** As the conformance tests name them; the API wants them sorted. */
     private static final List<String> FEATURES = Stream.of(
-                    "Gateway", "GatewayAddressEmpty", "GatewayHTTPListenerIsolation", "GatewayHTTPSListenerDetectMisdirectedRequests",
-                    "GatewayInfrastructurePropagation", "GatewayPort8080", "GRPCRoute", "GRPCRouteNamedRouteRule", "HTTPRoute",
-                    "HTTPRoute303RedirectStatusCode", "HTTPRoute307RedirectStatusCode", "HTTPRoute308RedirectStatusCode",
-                    "HTTPRouteBackendProtocolH2C", "HTTPRouteBackendProtocolWebSocket", "HTTPRouteBackendRequestHeaderModification",
-                    "HTTPRouteBackendTimeout", "HTTPRouteDestinationPortMatching", "HTTPRouteHostRewrite", "HTTPRouteMethodMatching",
-                    "HTTPRouteNamedRouteRule", "HTTPRouteParentRefPort", "HTTPRoutePathRedirect", "HTTPRoutePathRewrite",
-                    "HTTPRoutePortRedirect", "HTTPRouteQueryParamMatching", "HTTPRouteRequestMirror", "HTTPRouteRequestMultipleMirrors",
-                    "HTTPRouteRequestPercentageMirror", "HTTPRouteRequestTimeout", "HTTPRouteResponseHeaderModification",
-                    "HTTPRouteSchemeRedirect", "ReferenceGrant")
+                    "Gateway",
+                    "GatewayAddressEmpty",
+                    "GatewayHTTPListenerIsolation",
+                    "GatewayHTTPSListenerDetectMisdirectedRequests",
+                    "GatewayInfrastructurePropagation",
+                    "GatewayPort8080",
+                    "GRPCRoute",
+                    "GRPCRouteNamedRouteRule",
+                    "HTTPRoute",
+                    "HTTPRoute303RedirectStatusCode",
+                    "HTTPRoute307RedirectStatusCode",
+                    "HTTPRoute308RedirectStatusCode",
+                    "HTTPRouteBackendProtocolH2C",
+                    "HTTPRouteBackendProtocolWebSocket",
+                    "HTTPRouteBackendRequestHeaderModification",
+                    "HTTPRouteBackendTimeout",
+                    "HTTPRouteDestinationPortMatching",
+                    "HTTPRouteHostRewrite",
+                    "HTTPRouteMethodMatching",
+                    "HTTPRouteNamedRouteRule",
+                    "HTTPRouteParentRefPort",
+                    "HTTPRoutePathRedirect",
+                    "HTTPRoutePathRewrite",
+                    "HTTPRoutePortRedirect",
+                    "HTTPRouteQueryParamMatching",
+                    "HTTPRouteRequestMirror",
+                    "HTTPRouteRequestMultipleMirrors",
+                    "HTTPRouteRequestPercentageMirror",
+                    "HTTPRouteRequestTimeout",
+                    "HTTPRouteResponseHeaderModification",
+                    "HTTPRouteSchemeRedirect",
+                    "ReferenceGrant")
             .sorted()
             .toList();
 
@@ -49,7 +72,9 @@ public final class GatewayStatus {
 
     public static ObjectNode ofClass(StoredObject object, Instant now) {
         ObjectNode status = Json.object();
-        status.set("conditions", Verdict.conditions(List.of(accepted(object)), object.view().at("/status/conditions"), object, now));
+        status.set(
+                "conditions",
+                Verdict.conditions(List.of(accepted(object)), object.view().at("/status/conditions"), object, now));
         ArrayNode features = status.putArray("supportedFeatures");
         FEATURES.forEach(name -> features.addObject().put("name", name));
         return status;
@@ -65,10 +90,13 @@ public final class GatewayStatus {
             if (!Json.text(present, "controllerName").equals(Gateways.CONTROLLER)) {
                 entries.add(present.<JsonNode>deepCopy());
             } else if (left.remove(present.path("parentRef")) instanceof List<Verdict> verdicts) {
-                entries.add(parent(present.path("parentRef"), Verdict.conditions(verdicts, present.path("conditions"), route, now)));
+                entries.add(parent(
+                        present.path("parentRef"),
+                        Verdict.conditions(verdicts, present.path("conditions"), route, now)));
             }
         }
-        left.forEach((reference, verdicts) -> entries.add(parent(reference, Verdict.conditions(verdicts, Json.array(), route, now))));
+        left.forEach((reference, verdicts) ->
+                entries.add(parent(reference, Verdict.conditions(verdicts, Json.array(), route, now))));
         return status;
     }
 
@@ -79,12 +107,16 @@ public final class GatewayStatus {
         return entry;
     }
 
-    public static ObjectNode ofGateway(Gateway gateway, Reach reach, ProxyPorts ports, Collection<ProxyNode> nodes, Instant now) {
+    public static ObjectNode ofGateway(
+            Gateway gateway, Reach reach, ProxyPorts ports, Collection<ProxyNode> nodes, Instant now) {
         StoredObject object = gateway.object();
         ObjectNode status = Json.object();
         ArrayNode addresses = status.putArray("addresses");
-        reach.addresses().forEach(address -> addresses.addObject()
-                .put("type", IpAddress.read(address).isPresent() ? "IPAddress" : "Hostname").put("value", address));
+        reach.addresses()
+                .forEach(address -> addresses
+                        .addObject()
+                        .put("type", IpAddress.read(address).isPresent() ? "IPAddress" : "Hostname")
+                        .put("value", address));
         ArrayNode listeners = status.putArray("listeners");
         List<Verdict> ofValid = new ArrayList<>();
         for (Listener listener : gateway.listeners()) {
@@ -95,28 +127,39 @@ public final class GatewayStatus {
             listeners.add(ofListener(gateway, listener, programmed, now));
         }
         JsonNode before = object.view().at("/status/conditions");
-        ArrayNode conditions = Verdict.conditions(List.of(gateway.accepted(), programmed(gateway, reach, ofValid)), before, object, now);
+        ArrayNode conditions = Verdict.conditions(
+                List.of(gateway.accepted(), programmed(gateway, reach, ofValid)), before, object, now);
         before.valueStream()
-                .filter(other -> Conditions.in(conditions, Json.text(other, "type")).isMissingNode())
+                .filter(other ->
+                        Conditions.in(conditions, Json.text(other, "type")).isMissingNode())
                 .forEach(other -> conditions.add(other.<JsonNode>deepCopy()));
         status.set("conditions", conditions);
         return status;
     }
 
     private static ObjectNode ofListener(Gateway gateway, Listener listener, Verdict programmed, Instant now) {
-        ObjectNode status = Json.object().put("name", listener.name()).put("attachedRoutes", gateway.routes(listener).size());
+        ObjectNode status = Json.object()
+                .put("name", listener.name())
+                .put("attachedRoutes", gateway.routes(listener).size());
         ArrayNode kinds = status.putArray("supportedKinds");
-        listener.kinds().forEach(kind -> kinds.addObject().put("group", Gateways.GROUP).put("kind", kind));
+        listener.kinds()
+                .forEach(kind -> kinds.addObject().put("group", Gateways.GROUP).put("kind", kind));
         Verdict accepted = listener.accepted();
         Verdict conflicted = accepted.reason().endsWith("Conflict")
                 ? new Verdict("Conflicted", true, accepted.reason(), accepted.message())
                 : Verdict.no("Conflicted", "NoConflicts", "No other listener conflicts with this one");
-        JsonNode before = gateway.object().view().at("/status/listeners").valueStream()
+        JsonNode before = gateway.object()
+                .view()
+                .at("/status/listeners")
+                .valueStream()
                 .filter(each -> Json.text(each, "name").equals(listener.name()))
                 .map(each -> each.path("conditions"))
                 .findFirst()
                 .orElseGet(Json::array);
-        status.set("conditions", Verdict.conditions(List.of(accepted, listener.resolved(), programmed, conflicted), before, gateway.object(), now));
+        status.set(
+                "conditions",
+                Verdict.conditions(
+                        List.of(accepted, listener.resolved(), programmed, conflicted), before, gateway.object(), now));
         return status;
     }
 
@@ -125,12 +168,16 @@ public final class GatewayStatus {
             return Verdict.no(Verdict.PROGRAMMED, "Invalid", "The listener or its Gateway is not valid");
         }
         if (port == 0) {
-            return Verdict.no(Verdict.PROGRAMMED, "Pending", "All " + ProxyPorts.COUNT + " ports for Gateways are in use");
+            return Verdict.no(
+                    Verdict.PROGRAMMED, "Pending", "All " + ProxyPorts.COUNT + " ports for Gateways are in use");
         }
         return nodes.stream().anyMatch(node -> node.serves(port))
                 ? Verdict.yes(Verdict.PROGRAMMED, "Nodes serve it on their port " + port)
-                : Verdict.no(Verdict.PROGRAMMED, "Pending", "No ready node listens on port " + port
-                        + " yet; see troupe.ingress.enabled and the nodes' condition PortsTaken");
+                : Verdict.no(
+                        Verdict.PROGRAMMED,
+                        "Pending",
+                        "No ready node listens on port " + port
+                                + " yet; see troupe.ingress.enabled and the nodes' condition PortsTaken");
     }
 
     private static Verdict programmed(Gateway gateway, Reach reach, List<Verdict> listeners) {
@@ -141,9 +188,15 @@ public final class GatewayStatus {
             return Verdict.no(Verdict.PROGRAMMED, "AddressNotAssigned", reach.note());
         }
         if (!reach.addresses().containsAll(gateway.requestedAddresses())) {
-            return Verdict.no(Verdict.PROGRAMMED, "AddressNotUsable", "The Gateway has not got "
-                    + String.join(", ", gateway.requestedAddresses()) + ": it can ask for one free address of an IPAddressPool");
+            return Verdict.no(
+                    Verdict.PROGRAMMED,
+                    "AddressNotUsable",
+                    "The Gateway has not got " + String.join(", ", gateway.requestedAddresses())
+                            + ": it can ask for one free address of an IPAddressPool");
         }
-        return listeners.stream().filter(each -> !each.holds()).findFirst().orElse(Verdict.yes(Verdict.PROGRAMMED, reach.note()));
+        return listeners.stream()
+                .filter(each -> !each.holds())
+                .findFirst()
+                .orElse(Verdict.yes(Verdict.PROGRAMMED, reach.note()));
     }
 }

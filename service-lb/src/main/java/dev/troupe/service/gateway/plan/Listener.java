@@ -22,8 +22,16 @@ import java.util.Set;
  * @param namespaces its field {@code allowedRoutes.namespaces}
  * @param certificates its usable Secrets
  */
-public record Listener(String name, int port, boolean secure, String hostname, List<String> kinds, JsonNode namespaces,
-        List<StoredObject> certificates, Verdict accepted, Verdict resolved) {
+public record Listener(
+        String name,
+        int port,
+        boolean secure,
+        String hostname,
+        List<String> kinds,
+        JsonNode namespaces,
+        List<StoredObject> certificates,
+        Verdict accepted,
+        Verdict resolved) {
     private static final List<String> KINDS = List.of("HTTPRoute", "GRPCRoute");
 
     static Listener of(JsonNode spec, StoredObject gateway, List<StoredObject> grants, GatewayInputs inputs) {
@@ -31,8 +39,15 @@ public record Listener(String name, int port, boolean secure, String hostname, L
         List<Verdict> problems = new ArrayList<>();
         List<StoredObject> certificates = secure ? certificates(spec, gateway, grants, inputs, problems) : List.of();
         List<String> kinds = isHttp(spec) ? kinds(spec.at("/allowedRoutes/kinds"), problems) : List.of();
-        return new Listener(Json.text(spec, "name"), spec.path("port").asInt(), secure, Json.text(spec, "hostname"), kinds,
-                spec.at("/allowedRoutes/namespaces"), certificates, accepted(spec, gateway.view().path("spec")),
+        return new Listener(
+                Json.text(spec, "name"),
+                spec.path("port").asInt(),
+                secure,
+                Json.text(spec, "hostname"),
+                kinds,
+                spec.at("/allowedRoutes/namespaces"),
+                certificates,
+                accepted(spec, gateway.view().path("spec")),
                 Verdict.resolved(problems));
     }
 
@@ -44,10 +59,14 @@ public record Listener(String name, int port, boolean secure, String hostname, L
         String protocol = Json.text(spec, "protocol");
         int port = spec.path("port").asInt();
         if (!isHttp(spec)) {
-            return Verdict.no(Verdict.ACCEPTED, "UnsupportedProtocol", "The protocol " + protocol + " is not served, only HTTP and HTTPS");
+            return Verdict.no(
+                    Verdict.ACCEPTED,
+                    "UnsupportedProtocol",
+                    "The protocol " + protocol + " is not served, only HTTP and HTTPS");
         }
         if (protocol.equals("HTTPS") && validatesClients(gateway.at("/tls/frontend"), port)) {
-            return Verdict.no(Verdict.ACCEPTED, "UnsupportedValue", "The validation of client certificates is not supported");
+            return Verdict.no(
+                    Verdict.ACCEPTED, "UnsupportedValue", "The validation of client certificates is not supported");
         }
         for (JsonNode other : gateway.path("listeners")) {
             String name = Json.text(other, "name");
@@ -55,17 +74,24 @@ public record Listener(String name, int port, boolean secure, String hostname, L
                 continue;
             }
             if (!Json.text(other, "protocol").equals(protocol)) {
-                return Verdict.no(Verdict.ACCEPTED, "ProtocolConflict", "The listener " + name + " has another protocol on this port");
+                return Verdict.no(
+                        Verdict.ACCEPTED,
+                        "ProtocolConflict",
+                        "The listener " + name + " has another protocol on this port");
             }
             if (Json.text(other, "hostname").equals(Json.text(spec, "hostname"))) {
-                return Verdict.no(Verdict.ACCEPTED, "HostnameConflict", "The listener " + name + " has the same port and hostname");
+                return Verdict.no(
+                        Verdict.ACCEPTED,
+                        "HostnameConflict",
+                        "The listener " + name + " has the same port and hostname");
             }
         }
         return Verdict.yes(Verdict.ACCEPTED, "The listener is valid");
     }
 
     private static boolean validatesClients(JsonNode frontend, int port) {
-        return frontend.path("perPort").valueStream()
+        return frontend.path("perPort")
+                .valueStream()
                 .filter(each -> each.path("port").asInt() == port)
                 .map(each -> each.path("tls"))
                 .findFirst()
@@ -77,24 +103,35 @@ public record Listener(String name, int port, boolean secure, String hostname, L
         Set<String> kinds = new LinkedHashSet<>();
         for (JsonNode each : allowed) {
             String kind = Json.text(each, "kind");
-            if (KINDS.contains(kind) && each.path("group").asText(Gateways.GROUP).equals(Gateways.GROUP)) {
+            if (KINDS.contains(kind)
+                    && each.path("group").asText(Gateways.GROUP).equals(Gateways.GROUP)) {
                 kinds.add(kind);
             } else {
-                problems.add(Verdict.no(Verdict.RESOLVED, "InvalidRouteKinds", "Routes of the kind " + kind + " are not served"));
+                problems.add(Verdict.no(
+                        Verdict.RESOLVED, "InvalidRouteKinds", "Routes of the kind " + kind + " are not served"));
             }
         }
         return allowed.isEmpty() ? KINDS : List.copyOf(kinds);
     }
 
     private static List<StoredObject> certificates(
-            JsonNode spec, StoredObject gateway, List<StoredObject> grants, GatewayInputs inputs, List<Verdict> problems) {
+            JsonNode spec,
+            StoredObject gateway,
+            List<StoredObject> grants,
+            GatewayInputs inputs,
+            List<Verdict> problems) {
         JsonNode references = spec.at("/tls/certificateRefs");
         if (references.isEmpty()) {
             problems.add(invalid("The listener names no certificate"));
         }
         List<StoredObject> usable = new ArrayList<>();
         for (JsonNode reference : references) {
-            ResourceKey key = Gateways.target(reference, "Secret", Resources.SECRETS, gateway.key().namespace()).orElse(null);
+            ResourceKey key = Gateways.target(
+                            reference,
+                            "Secret",
+                            Resources.SECRETS,
+                            gateway.key().namespace())
+                    .orElse(null);
             if (key == null) {
                 problems.add(invalid("The certificate " + Json.text(reference, "name") + " is not a Secret"));
                 continue;
@@ -104,10 +141,13 @@ public record Listener(String name, int port, boolean secure, String hostname, L
                 problems.add(Verdict.no(Verdict.RESOLVED, "RefNotPermitted", "No ReferenceGrant allows " + name));
                 continue;
             }
-            inputs.find(key).ifPresentOrElse(
-                    secret -> inputs.certificateProblem(secret).ifPresentOrElse(
-                            why -> problems.add(invalid("Cannot use " + name + ": " + why)), () -> usable.add(secret)),
-                    () -> problems.add(invalid("Cannot find " + name)));
+            inputs.find(key)
+                    .ifPresentOrElse(
+                            secret -> inputs.certificateProblem(secret)
+                                    .ifPresentOrElse(
+                                            why -> problems.add(invalid("Cannot use " + name + ": " + why)),
+                                            () -> usable.add(secret)),
+                            () -> problems.add(invalid("Cannot find " + name)));
         }
         return usable;
     }
@@ -128,9 +168,10 @@ public record Listener(String name, int port, boolean secure, String hostname, L
                 && switch (namespaces.path("from").asText("Same")) {
                     case "All" -> true;
                     case "Same" -> namespace.equals(ownNamespace);
-                    case "Selector" -> inputs.find(ResourceKey.clusterScoped(Resources.NAMESPACES, namespace))
-                            .filter(found -> selects(found.header().labels()))
-                            .isPresent();
+                    case "Selector" ->
+                        inputs.find(ResourceKey.clusterScoped(Resources.NAMESPACES, namespace))
+                                .filter(found -> selects(found.header().labels()))
+                                .isPresent();
                     default -> false;
                 };
     }

@@ -45,16 +45,22 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
         String plain = type.equals("RegularExpression") ? value : RequestPath.plain(value);
         String prefix = isPrefix ? withoutLastSlash(plain) : "";
         Predicate<String> path = isPrefix
-                ? asked -> asked.startsWith(prefix) && (asked.length() == prefix.length() || asked.charAt(prefix.length()) == '/')
+                ? asked -> asked.startsWith(prefix)
+                        && (asked.length() == prefix.length() || asked.charAt(prefix.length()) == '/')
                 : text(type, plain);
         String method = Json.text(match, "method");
-        Predicate<RouteRequest> test = request -> path.test(request.path()) && (method.isEmpty() || method.equals(request.method()));
+        Predicate<RouteRequest> test =
+                request -> path.test(request.path()) && (method.isEmpty() || method.equals(request.method()));
         int kind = type.equals("Exact") ? EXACT : EXPRESSION;
         return new Match(
                 test.and(headers(match)).and(all(match.path("queryParams"), name -> name, RouteRequest::parameter)),
                 prefix,
-                List.of(isPrefix ? PREFIX : kind, isPrefix ? prefix.length() : value.length(), method.isEmpty() ? 0 : 1,
-                        match.path("headers").size(), match.path("queryParams").size()));
+                List.of(
+                        isPrefix ? PREFIX : kind,
+                        isPrefix ? prefix.length() : value.length(),
+                        method.isEmpty() ? 0 : 1,
+                        match.path("headers").size(),
+                        match.path("queryParams").size()));
     }
 
     /** @throws IllegalArgumentException if it cannot be served */
@@ -67,9 +73,20 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
         Predicate<RouteRequest> test = request -> {
             String path = request.path();
             int slash = path.indexOf('/', 1);
-            return request.isGrpc() && slash > 0 && isService.test(path.substring(1, slash)) && isMethod.test(path.substring(slash + 1));
+            return request.isGrpc()
+                    && slash > 0
+                    && isService.test(path.substring(1, slash))
+                    && isMethod.test(path.substring(slash + 1));
         };
-        return new Match(test.and(headers(match)), "", List.of(GRPC, service.length(), method.length(), match.path("headers").size(), 0));
+        return new Match(
+                test.and(headers(match)),
+                "",
+                List.of(
+                        GRPC,
+                        service.length(),
+                        method.length(),
+                        match.path("headers").size(),
+                        0));
     }
 
     static String withoutLastSlash(String path) {
@@ -81,7 +98,8 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
     }
 
     private interface Reader {
-        @Nullable String read(RouteRequest request, String name);
+        @Nullable
+        String read(RouteRequest request, String name);
     }
 
     /** Of several entries with the same name, only the first counts. */

@@ -76,7 +76,9 @@ public final class PortRoutes {
     public boolean isMisdirected(String serverName, String host) {
         Hosts wanted = listener(Hostnames.covering(host));
         Hosts connected = listener(Hostnames.covering(serverName));
-        return wanted != null && (connected == null || !wanted.listener().name().equals(connected.listener().name()));
+        return wanted != null
+                && (connected == null
+                        || !wanted.listener().name().equals(connected.listener().name()));
     }
 
     /** The Secrets for a server name; those of the first listener if it has none. */

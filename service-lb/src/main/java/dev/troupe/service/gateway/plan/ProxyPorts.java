@@ -26,12 +26,13 @@ public record ProxyPorts(Map<String, Integer> numbers) {
     /** Reads them from their ConfigMap. */
     public static ProxyPorts read(GatewayInputs inputs) {
         Map<String, Integer> numbers = new TreeMap<>();
-        inputs.find(Gateways.PORTS).ifPresent(map -> map.view().path("data").properties().forEach(entry -> {
-            int number = entry.getValue().asInt();
-            if (number > 0 && number <= 65_535) {
-                numbers.put(entry.getKey(), number);
-            }
-        }));
+        inputs.find(Gateways.PORTS)
+                .ifPresent(map -> map.view().path("data").properties().forEach(entry -> {
+                    int number = entry.getValue().asInt();
+                    if (number > 0 && number <= 65_535) {
+                        numbers.put(entry.getKey(), number);
+                    }
+                }));
         return new ProxyPorts(numbers);
     }
 

@@ -101,8 +101,10 @@ final class Route {
         List<Rule.Target> targets = new ArrayList<>();
         for (JsonNode reference : spec.path("backendRefs")) {
             ServiceBackendRef service = service(reference);
-            targets.add(new Rule.Target(hasExtension(reference) ? null : service,
-                    Math.max(0, reference.path("weight").asInt(1)), filters(reference)));
+            targets.add(new Rule.Target(
+                    hasExtension(reference) ? null : service,
+                    Math.max(0, reference.path("weight").asInt(1)),
+                    filters(reference)));
         }
         // Each request is sent once, so the shorter of the two timeouts is the one that counts.
         JsonNode timeouts = spec.path("timeouts");
@@ -113,12 +115,16 @@ final class Route {
                         .filter(Duration::isPositive)
                         .min(Comparator.naturalOrder())
                         .orElse(Duration.ZERO);
-        return hasExtension(spec) ? new Rule(List.of(), List.of(), null, grpc) : new Rule(filters(spec), targets, timeout, grpc);
+        return hasExtension(spec)
+                ? new Rule(List.of(), List.of(), null, grpc)
+                : new Rule(filters(spec), targets, timeout, grpc);
     }
 
     /** Requests must not pass a filter that is not applied: it may be the one that checks them. */
     private boolean hasExtension(JsonNode owner) {
-        boolean has = owner.path("filters").valueStream().anyMatch(filter -> Json.text(filter, "type").equals("ExtensionRef"));
+        boolean has = owner.path("filters")
+                .valueStream()
+                .anyMatch(filter -> Json.text(filter, "type").equals("ExtensionRef"));
         if (has) {
             unresolved("InvalidKind", "Filters of the type ExtensionRef are not supported");
         }
@@ -146,12 +152,17 @@ final class Route {
             switch (type) {
                 case "RequestHeaderModifier" -> filters.add(headers(false, filter.path("requestHeaderModifier")));
                 case "ResponseHeaderModifier" -> filters.add(headers(true, filter.path("responseHeaderModifier")));
-                case "URLRewrite" -> filters.add(new Filter.Rewrite(
-                        Json.text(filter.path("urlRewrite"), "hostname"), path(filter.at("/urlRewrite/path"))));
+                case "URLRewrite" ->
+                    filters.add(new Filter.Rewrite(
+                            Json.text(filter.path("urlRewrite"), "hostname"), path(filter.at("/urlRewrite/path"))));
                 case "RequestRedirect" -> {
                     JsonNode to = filter.path("requestRedirect");
-                    filters.add(new Filter.Redirect(Json.text(to, "scheme"), Json.text(to, "hostname"), to.path("port").asInt(),
-                            path(to.path("path")), to.path("statusCode").asInt(302)));
+                    filters.add(new Filter.Redirect(
+                            Json.text(to, "scheme"),
+                            Json.text(to, "hostname"),
+                            to.path("port").asInt(),
+                            path(to.path("path")),
+                            to.path("statusCode").asInt(302)));
                 }
                 case "RequestMirror" -> {
                     if (service(filter.at("/requestMirror/backendRef")) instanceof ServiceBackendRef target) {
@@ -167,7 +178,8 @@ final class Route {
 
     private static double share(JsonNode mirror) {
         return mirror.has("fraction")
-                ? mirror.at("/fraction/numerator").asDouble() / mirror.at("/fraction/denominator").asDouble(100)
+                ? mirror.at("/fraction/numerator").asDouble()
+                        / mirror.at("/fraction/denominator").asDouble(100)
                 : mirror.path("percent").asDouble(100) / 100;
     }
 
@@ -207,7 +219,9 @@ final class Route {
     }
 
     private @Nullable ServiceBackendRef service(JsonNode reference) {
-        ResourceKey key = Gateways.target(reference, "Service", Resources.SERVICES, object.key().namespace()).orElse(null);
+        ResourceKey key = Gateways.target(
+                        reference, "Service", Resources.SERVICES, object.key().namespace())
+                .orElse(null);
         if (key == null) {
             return unresolved("InvalidKind", "The backend " + Json.text(reference, "name") + " is not a Service");
         }

@@ -18,17 +18,22 @@ public record RouteRequest(String method, String path, String query, Function<St
     /** Whether it is a call of gRPC. */
     public boolean isGrpc() {
         String type = header("content-type");
-        return type != null && (type.equals("application/grpc") || type.startsWith("application/grpc+") || type.startsWith("application/grpc;"));
+        return type != null
+                && (type.equals("application/grpc")
+                        || type.startsWith("application/grpc+")
+                        || type.startsWith("application/grpc;"));
     }
 
     /** Repeated headers count as one list (RFC 9110, 5.3). */
-    @Nullable String header(String name) {
+    @Nullable
+    String header(String name) {
         List<String> values = headers.apply(name);
         return values.isEmpty() ? null : String.join(",", values);
     }
 
     /** The first value of a parameter of the query. */
-    @Nullable String parameter(String name) {
+    @Nullable
+    String parameter(String name) {
         for (String pair : query.split("&", -1)) {
             int equals = pair.indexOf('=');
             if (decoded(equals < 0 ? pair : pair.substring(0, equals)).equals(name)) {

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param targets none if all requests fail, unless a filter redirects them
  * @param timeout for the whole exchange; zero for no limit, null if the rule has no timeouts
  */
-public record Rule(List<Filter> filters, List<Target> targets, @Nullable Duration timeout, boolean grpc) {
+public record Rule(
+        List<Filter> filters,
+        List<Target> targets,
+        @Nullable Duration timeout,
+        boolean grpc) {
 
     /** @param service null if the reference is invalid: its share of the requests fails */
     public record Target(@Nullable ServiceBackendRef service, int weight, List<Filter> filters) {}

@@ -29,8 +29,14 @@ public record Verdict(String type, boolean holds, String reason, String message)
     static Verdict resolved(List<Verdict> problems) {
         return problems.isEmpty()
                 ? yes(RESOLVED, "All references are resolved")
-                : no(RESOLVED, problems.getFirst().reason(),
-                        problems.stream().map(Verdict::message).distinct().limit(16).collect(Collectors.joining("; ")));
+                : no(
+                        RESOLVED,
+                        problems.getFirst().reason(),
+                        problems.stream()
+                                .map(Verdict::message)
+                                .distinct()
+                                .limit(16)
+                                .collect(Collectors.joining("; ")));
     }
 
     /** Exactly these conditions. Each keeps its transition time while its status stays. */

@@ -13,10 +13,13 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ public final class CertificateStore implements KeyCertOptions {
 
     private static final String CERTIFICATE = "tls.crt";
     private static final String KEY = "tls.key";
+    private static final Integer DNS_NAME = 2;
 
     private final RoutingTable names;
     private final PemKeyCertOptions byDefault;
@@ -54,8 +58,8 @@ public final class CertificateStore implements KeyCertOptions {
      * @param name {@code namespace/name}
      * @throws GeneralSecurityException with the reason if it is invalid
      */
-    void put(Vertx vertx, String name, JsonNode secret) throws GeneralSecurityException {
-        secrets.put(name, read(vertx, secret));
+    void put(String name, JsonNode secret) throws GeneralSecurityException {
+        secrets.put(name, read(secret));
     }
 
     /** The Secret was deleted, or no Ingress names it any more. */
@@ -63,12 +67,28 @@ public final class CertificateStore implements KeyCertOptions {
         secrets.remove(name);
     }
 
-    private static KeyManagerFactory read(Vertx vertx, JsonNode secret) throws GeneralSecurityException {
+    /** The DNS names of a certificate that {@link #read} has returned, in lower case. */
+    public static List<String> names(KeyManagerFactory keys) throws GeneralSecurityException {
+        X509KeyManager manager = (X509KeyManager) keys.getKeyManagers()[0];
+        Collection<List<?>> names = manager.getCertificateChain(alias(manager))[0].getSubjectAlternativeNames();
+        return Stream.ofNullable(names)
+                .flatMap(Collection::stream)
+                .filter(name -> name.getFirst().equals(DNS_NAME))
+                .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    /**
+     * The certificate and key of a Secret.
+     *
+     * @throws GeneralSecurityException with the reason if they are invalid
+     */
+    public static KeyManagerFactory read(JsonNode secret) throws GeneralSecurityException {
         PemKeyCertOptions pem =
                 new PemKeyCertOptions().setCertValue(data(secret, CERTIFICATE)).setKeyValue(data(secret, KEY));
         KeyManagerFactory factory;
         try {
-            factory = pem.getKeyManagerFactory(vertx);
+            factory = pem.getKeyManagerFactory(null); // only files need Vert.x
         } catch (Exception e) { // the parser throws various exceptions for invalid PEM
             throw new GeneralSecurityException(UNREADABLE + Failures.text(e), e);
         }
@@ -90,15 +110,17 @@ public final class CertificateStore implements KeyCertOptions {
 
     /** A certificate with the key of another one would break every handshake. */
     private static void checkPair(X509KeyManager manager) throws GeneralSecurityException {
+        String alias = alias(manager);
+        if (!isPair(manager.getPrivateKey(alias), manager.getCertificateChain(alias)[0])) {
+            throw new GeneralSecurityException(KEY + " is not the key of " + CERTIFICATE);
+        }
+    }
+
+    private static String alias(X509KeyManager manager) throws GeneralSecurityException {
         for (String type : new String[] {"RSA", "EC", "EdDSA", "Ed25519", "DSA"}) {
             String[] aliases = manager.getServerAliases(type, null);
             if (aliases != null && aliases.length > 0) {
-                PrivateKey key = manager.getPrivateKey(aliases[0]);
-                X509Certificate certificate = manager.getCertificateChain(aliases[0])[0];
-                if (!isPair(key, certificate)) {
-                    throw new GeneralSecurityException(KEY + " is not the key of " + CERTIFICATE);
-                }
-                return;
+                return aliases[0];
             }
         }
         throw new GeneralSecurityException("unknown type of certificate");

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Forwards each request to a pod, or answers with an error. */
-final class IngressHandler {
+public final class IngressHandler {
     private static final int NOT_FOUND = 404;
     private static final int BAD_GATEWAY = 502;
     private static final int UNAVAILABLE = 503;
@@ -68,14 +68,14 @@ final class IngressHandler {
     }
 
     /** The host that the client requests, in lower case; empty if it names none. */
-    private static String host(HttpServerRequest request) {
+    public static String host(HttpServerRequest request) {
         HostAndPort authority = request.authority();
         String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     }
 
     /** The client's headers, without those about other clients or proxies before it, which are not trusted. */
-    private static MultiMap headers(HttpServerRequest request) {
+    public static MultiMap headers(HttpServerRequest request) {
         MultiMap headers = HopByHopHeaders.of(request.headers());
         headers.remove(HttpHeaders.EXPECT);
         headers.remove(FORWARDED);
@@ -90,7 +90,8 @@ final class IngressHandler {
                 .set(FORWARDED_PORT, Integer.toString(request.localAddress().port()));
     }
 
-    private static void refuse(HttpServerRequest request, ProxyFailure failure) {
+    /** Tells the client that no pod has answered. */
+    public static void refuse(HttpServerRequest request, ProxyFailure failure) {
         switch (failure.kind()) {
             case UNREACHABLE -> {
                 if (failure.timedOut()) {
@@ -104,7 +105,8 @@ final class IngressHandler {
         }
     }
 
-    private static void answer(HttpServerRequest request, int code, String why) {
+    /** Ends a request with an error of the proxy itself. */
+    public static void answer(HttpServerRequest request, int code, String why) {
         if (request.response().closed() || request.response().ended()) {
             return;
         }

@@ -7,19 +7,20 @@ import dev.troupe.httpproxy.ProxySettings;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.httpproxy.TcpKeepAlive;
 import dev.troupe.service.ingress.IngressSettings;
-import dev.troupe.service.ingress.plan.BackendTable;
-import dev.troupe.service.ingress.plan.RoutingTable;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>This bypasses Vert.x's public API, which assigns event loops to verticles in turn. Anything else that takes a turn
  * meanwhile, such as a new HTTP client, makes two verticles of one port share a loop, and another loop is idle.
  */
-final class IngressLoop {
+public final class IngressLoop {
     private static final Logger LOG = LoggerFactory.getLogger(IngressLoop.class);
     /** Shorter than servers keep idle connections; some do so for only five seconds. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(4);
@@ -40,9 +41,10 @@ final class IngressLoop {
     private final VertxInternal vertx;
     private final EventLoop loop;
     private final IdleConnectionLimiter clients;
-    private final IngressHandler handler;
+    private final Handler<HttpServerRequest> handler;
 
-    private IngressLoop(VertxInternal vertx, EventLoop loop, IdleConnectionLimiter clients, IngressHandler handler) {
+    private IngressLoop(
+            VertxInternal vertx, EventLoop loop, IdleConnectionLimiter clients, Handler<HttpServerRequest> handler) {
         this.vertx = vertx;
         this.loop = loop;
         this.clients = clients;
@@ -50,18 +52,22 @@ final class IngressLoop {
         context(new CloseFuture()).runOnContext(begun -> clients.watch(vertx));
     }
 
-    /** One for each event loop. */
-    static List<IngressLoop> all(
+    /**
+     * One for each event loop.
+     *
+     * @param handlers creates the handler of a loop's requests
+     */
+    public static List<IngressLoop> all(
             VertxInternal vertx,
             IngressSettings settings,
-            RoutingTable routes,
-            BackendTable backends,
-            IdleConnectionLimiter.ConnectionLimit room) {
+            Function<ReverseProxy, Handler<HttpServerRequest>> handlers) {
+        IdleConnectionLimiter.ConnectionLimit room =
+                new IdleConnectionLimiter.ConnectionLimit(settings.maxConnections());
         ProxySettings patience =
                 new ProxySettings(settings.connectTimeout(), settings.answerTimeout(), KEEP_ALIVE, MAX_CONNECTIONS);
         List<IngressLoop> all = new ArrayList<>();
         vertx.nettyEventLoopGroup().forEach(loop -> {
-            IngressHandler handler = new IngressHandler(routes, backends, new ReverseProxy(vertx, patience));
+            Handler<HttpServerRequest> handler = handlers.apply(new ReverseProxy(vertx, patience));
             IdleConnectionLimiter clients = new IdleConnectionLimiter(room, settings.idleTimeout(), System::nanoTime);
             all.add(new IngressLoop(vertx, (EventLoop) loop, clients, handler));
         });

@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One port of the node on which the proxy listens, while it is wanted and free. */
-final class IngressPort {
+public final class IngressPort {
     private static final Logger LOG = LoggerFactory.getLogger(IngressPort.class);
-    private static final String PART = "Ingress";
 
+    private final String part;
+    private final Runnable onOpen;
     private final Vertx vertx;
     private final List<IngressLoop> loops;
     private final HttpServerOptions options;
@@ -29,7 +30,19 @@ final class IngressPort {
     private List<HttpServer> servers = List.of();
     private Future<Void> closed = Future.succeededFuture();
 
-    IngressPort(Vertx vertx, List<IngressLoop> loops, HttpServerOptions options, TakenPorts taken) {
+    /**
+     * @param part names the port's user in messages
+     * @param onOpen runs on an event loop whenever the port has been opened
+     */
+    public IngressPort(
+            String part,
+            Vertx vertx,
+            List<IngressLoop> loops,
+            HttpServerOptions options,
+            TakenPorts taken,
+            Runnable onOpen) {
+        this.part = part;
+        this.onOpen = onOpen;
         this.vertx = vertx;
         this.loops = loops;
         this.options = options;
@@ -41,7 +54,7 @@ final class IngressPort {
     }
 
     /** Starts to listen; retries while the port is in use. */
-    synchronized void open() {
+    public synchronized void open() {
         if (attempt == null) {
             listen();
         }
@@ -69,14 +82,15 @@ final class IngressPort {
             return;
         }
         servers = opened;
-        taken.settled(PART, port());
-        LOG.info("Ingress listens on {}:{}", options.getHost(), number());
+        taken.settled(part, port());
+        onOpen.run();
+        LOG.info("{} listens on {}:{}", part, options.getHost(), number());
     }
 
     private synchronized void refused(CloseFuture current, Throwable failure) {
         current.close();
         if (attempt == current) {
-            taken.missing(PART, port(), failure);
+            taken.missing(part, port(), failure);
             vertx.setTimer(TakenPorts.RETRY.toMillis(), again -> retry(current));
         }
     }
@@ -90,13 +104,13 @@ final class IngressPort {
     /** Leaves the port to a pod, until it is opened again. */
     synchronized void leaveTo(String pod) {
         close();
-        taken.left(PART, port(), "the pod " + pod);
+        taken.left(part, port(), "the pod " + pod);
     }
 
     /** Nobody needs the port, until it is opened again. */
-    synchronized void rest() {
+    public synchronized void rest() {
         close();
-        taken.settled(PART, port());
+        taken.settled(part, port());
     }
 
     /** Closes the port with its connections. */
@@ -116,7 +130,7 @@ final class IngressPort {
     }
 
     /** One of the servers, which share their certificates; null while the port is not open. */
-    synchronized @Nullable HttpServer server() {
+    public synchronized @Nullable HttpServer server() {
         return servers.isEmpty() ? null : servers.getFirst();
     }
 }

@@ -2,7 +2,6 @@ package dev.troupe.service.ingress.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.httpproxy.EventLoops;
-import dev.troupe.httpproxy.IdleConnectionLimiter;
 import dev.troupe.httpproxy.TlsSuites;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.ingress.IngressSettings;
@@ -16,6 +15,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.JdkSSLEngineOptions;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -60,20 +60,21 @@ public final class IngressServer {
         this.certificates = certificates;
         this.vertx = EventLoops.start(settings.eventLoops());
         List<IngressLoop> loops = IngressLoop.all(
-                (VertxInternal) vertx,
-                settings,
-                routes,
-                backends,
-                new IdleConnectionLimiter.ConnectionLimit(settings.maxConnections()));
+                (VertxInternal) vertx, settings, relay -> new IngressHandler(routes, backends, relay)::handle);
         // Servers share a free port only if they request the same negative one.
         HttpServerOptions plain = options().setPort(settings.httpPort() == 0 ? -1 : settings.httpPort());
         HttpServerOptions secure = secure(options().setPort(settings.httpsPort() == 0 ? -2 : settings.httpsPort()));
-        this.http = new IngressPort(vertx, loops, plain, taken);
-        this.https = new IngressPort(vertx, loops, secure, taken);
+        this.http = new IngressPort("Ingress", vertx, loops, plain, taken, () -> {});
+        this.https = new IngressPort("Ingress", vertx, loops, secure, taken, () -> {});
         leave(pods);
     }
 
     private HttpServerOptions options() {
+        return options(address);
+    }
+
+    /** The options of a port without TLS. */
+    public static HttpServerOptions options(String address) {
         return new HttpServerOptions()
                 .setHost(address)
                 .setTcpNoDelay(true)
@@ -90,6 +91,12 @@ public final class IngressServer {
     }
 
     private HttpServerOptions secure(HttpServerOptions options) {
+        return secure(options, settings, certificates);
+    }
+
+    /** Adds TLS, with a certificate for each server name. */
+    public static HttpServerOptions secure(
+            HttpServerOptions options, IngressSettings settings, KeyCertOptions certificates) {
         boolean isNative = settings.nativeTls() && OpenSsl.isAvailable();
         TlsSuites.restrict(options);
         return options.setSsl(true)
@@ -136,7 +143,7 @@ public final class IngressServer {
      * @throws GeneralSecurityException with the reason if it is invalid; then nothing has changed
      */
     public void putCertificate(String name, JsonNode secret) throws GeneralSecurityException {
-        certificates.put(vertx, name, secret);
+        certificates.put(name, secret);
     }
 
     /** No Ingress names the Secret any more, or it was deleted. */

@@ -52,7 +52,7 @@ final class CertificateStoreTest {
     }
 
     private void put(String name, TlsSecrets.Pair pair) throws GeneralSecurityException {
-        store.put(VERTX, "shop/" + name, TlsSecrets.secret("shop", name, pair.certificate(), pair.key()));
+        store.put("shop/" + name, TlsSecrets.secret("shop", name, pair.certificate(), pair.key()));
     }
 
     /** The common name of the certificate for this server name, empty for the default. */
@@ -112,7 +112,7 @@ final class CertificateStoreTest {
     @Test
     void otherNamespacesSecretsAreNotShown() throws Exception {
         ingress("web", "[{\"hosts\": [\"www.shop.example\"], \"secretName\": \"www\"}]");
-        store.put(VERTX, "bank/www", TlsSecrets.secret("bank", "www", www.certificate(), www.key()));
+        store.put("bank/www", TlsSecrets.secret("bank", "www", www.certificate(), www.key()));
         assertThat(shown("www.shop.example")).isEmpty();
     }
 
@@ -136,7 +136,7 @@ final class CertificateStoreTest {
     }
 
     private void assertRefused(JsonNode secret, String why) {
-        assertThatThrownBy(() -> store.put(VERTX, "shop/www", secret))
+        assertThatThrownBy(() -> store.put("shop/www", secret))
                 .isInstanceOf(GeneralSecurityException.class)
                 .hasMessageStartingWith(why);
     }
