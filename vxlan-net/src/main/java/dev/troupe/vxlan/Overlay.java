@@ -2,10 +2,12 @@ package dev.troupe.vxlan;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.NodeFamily;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.vxlan.plan.ForwardingTable;
 import dev.troupe.vxlan.plan.OverlayPlan;
@@ -25,6 +27,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -46,6 +50,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private final TimerScheduler<Command> timers;
     private final Map<String, PeerClaim> nodes = new HashMap<>();
     private Peers peers = new Peers(List.of(), new TreeMap<>());
+    private List<NodeFamily> families;
     private boolean complete;
     private boolean busy;
     private boolean again;
@@ -69,18 +74,16 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
      * The dependencies of an overlay.
      *
      * @param node this node's name
-     * @param network the range of all pods
-     * @param services the range of cluster IPs in CIDR notation: the node's own packets to it need a route, and so a
+     * @param families those that this node uses now. The node's own packets to cluster IPs need a route, and so a
      *     source address, before they are translated
-     * @param news receives a task to run after each change of the device, whoever made it
+     * @param news receives a task to run after each change of the device, whoever made it, and of the families
      * @param peers receives the other nodes when all are known, and after each change
      * @param blocking runs tasks that block briefly
      */
     public record Parts(
             String node,
             Vtep vtep,
-            IpNetwork network,
-            String services,
+            Supplier<List<NodeFamily>> families,
             OverlayKernel kernel,
             Consumer<Runnable> news,
             Consumer<List<Peer>> peers,
@@ -102,6 +105,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.families = parts.families().get();
         timers.startTimerWithFixedDelay("net", new KernelChanged(), POLL_INTERVAL);
         follow(parts.feed(), List.of(Resources.NODES), NodeChanged::new, new Complete());
     }
@@ -132,19 +136,32 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                 ? null
                 : PeerClaim.of(change.object().asNode());
         PeerClaim former = node == null ? nodes.remove(name) : nodes.put(name, node);
-        if (!complete || Objects.equals(node, former)) {
-            return;
-        }
-        Peers before = peers;
-        peers = peers();
-        if (!peers.equals(before)) {
-            parts.peers().accept(peers.peers());
+        if (complete && !Objects.equals(node, former) && updatePeers()) {
             look();
         }
     }
 
+    /** Returns whether they have changed. */
+    private boolean updatePeers() {
+        Peers before = peers;
+        peers = peers();
+        boolean changed = !peers.equals(before);
+        if (changed) {
+            parts.peers().accept(peers.peers());
+        }
+        return changed;
+    }
+
+    private IpRanges ranges(Function<NodeFamily, IpNetwork> range) {
+        return new IpRanges(families.stream().map(range).toList());
+    }
+
+    private Vtep vtep() {
+        return parts.vtep().with(ranges(NodeFamily::subnet));
+    }
+
     private Peers peers() {
-        Peers found = Peers.of(nodes.values(), parts.vtep(), parts.node(), parts.network());
+        Peers found = Peers.of(nodes.values(), vtep(), parts.node(), ranges(NodeFamily::pods));
         found.refused().forEach((node, why) -> {
             if (!why.equals(peers.refused().get(node))) {
                 getContext().getLog().warn("pods of node {} cannot be reached: {}", node, why);
@@ -162,15 +179,29 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
             return;
         }
         busy = true;
-        ForwardingTable desired = ForwardingTable.of(peers.peers()).withWayTo(parts.services());
-        getContext().pipeToSelf(CompletableFuture.supplyAsync(() -> compare(desired), parts.blocking()), Looked::new);
+        List<NodeFamily> now = parts.families().get();
+        if (!now.equals(families)) {
+            families = now;
+            updatePeers();
+        }
+        Vtep vtep = vtep();
+        ForwardingTable desired = desired();
+        getContext()
+                .pipeToSelf(CompletableFuture.supplyAsync(() -> compare(vtep, desired), parts.blocking()), Looked::new);
     }
 
-    private OverlayPlan compare(ForwardingTable desired) {
+    private ForwardingTable desired() {
+        ForwardingTable table = ForwardingTable.of(peers.peers());
+        for (NodeFamily family : families) {
+            table = table.withWayTo(family.services().toString());
+        }
+        return table;
+    }
+
+    private OverlayPlan compare(Vtep vtep, ForwardingTable desired) {
         try {
-            parts.kernel().guard(parts.vtep(), desired);
-            OverlayPlan plan =
-                    OverlayPlan.diff(parts.vtep(), desired, parts.kernel().read());
+            parts.kernel().guard(vtep, desired);
+            OverlayPlan plan = OverlayPlan.diff(vtep, desired, parts.kernel().read());
             if (!plan.isEmpty()) {
                 parts.kernel().apply(plan);
             }

@@ -3,6 +3,7 @@ package dev.troupe.server.network;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.NodeFamily;
@@ -60,6 +61,11 @@ public final class NodeFamilies {
     /** The primary family comes first. */
     public List<NodeFamily> current() {
         return current;
+    }
+
+    /** The subnets of this node's pods. */
+    public IpRanges subnets() {
+        return new IpRanges(current.stream().map(NodeFamily::subnet).toList());
     }
 
     public NodeFamily primary() {

@@ -3,6 +3,8 @@ package dev.troupe.server.network;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.NetworkPart;
@@ -31,11 +33,17 @@ import org.apache.pekko.actor.typed.Props;
  * The pod network of this node and its connection to those of other nodes.
  *
  * @param enabled false if another plugin provides them; then the devices named here do not exist
- * @param vtep this node's VXLAN tunnel end point
- * @param bridge the network device that connects this node's pods
+ * @param vtep this node's VXLAN tunnel end point, with the subnet of the primary family
+ * @param network of this node's pods, in the primary family
+ * @param cniConfig the folder from which the runtime reads it
  * @param families the address families that this node uses, with their ranges
  */
-public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, NodeFamilies families) {
+public record OverlayWiring(boolean enabled, Vtep vtep, PodNetwork network, Path cniConfig, NodeFamilies families) {
+
+    /** The network device that connects this node's pods. */
+    public String bridge() {
+        return network.bridge();
+    }
 
     /** The primary range of all nodes' pods. */
     public IpNetwork pods() {
@@ -55,14 +63,17 @@ public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, NodeFamil
             throw new IOException("no network device of this machine has the node's address " + node.address());
         }
         IpNetwork own = IpNetwork.parse(node.podSubnet());
-        PodNetwork network = PodNetwork.of(node.networkName(), own, underlay.getMTU(), node.data());
+        IpAddress address = IpAddress.parse(node.address());
+        int mtuBytes =
+                PodNetwork.mtuOver(underlay.getName(), underlay.getMTU(), IpFamily.of(address), IpFamily.of(own));
+        PodNetwork network = PodNetwork.of(node.networkName(), own, mtuBytes, node.data());
         OverlaySettings overlay = OverlaySettings.from(config);
         Vtep vtep = new Vtep(
                 overlay.device(),
                 overlay.vni(),
                 overlay.udpPort(),
                 underlay.getName(),
-                node.address(),
+                address.toString(),
                 Vtep.macOf(node.address()),
                 network.mtuBytes(),
                 own);
@@ -71,18 +82,17 @@ public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, NodeFamil
             return new OverlayWiring(
                     false,
                     vtep,
-                    network.bridge(),
+                    network,
+                    cniConfig,
                     new NodeFamilies(ranges, own, family -> new HostFamilies().require(family.family())));
         }
         NodeFamilies families = new NodeFamilies(ranges, own, family -> {
-            MachineNetwork.ranges(family.pods().toString(), family.services().toString(), node.address())
-                    .check();
+            MachineNetwork.require(family.pods().toString(), family.services().toString(), node.address());
             new HostFamilies().forward(family.family());
         });
-        PodNetwork.mtuOver(underlay.getName(), underlay.getMTU());
-        new LinuxPodNetwork(network, cniConfig).install();
+        new LinuxPodNetwork(network.with(families.subnets()), cniConfig).install();
         Vtep chosen = vtep.by(VtepFactory.choose(overlay.vtep(), vtep));
-        return new OverlayWiring(true, chosen, network.bridge(), families);
+        return new OverlayWiring(true, chosen, network, cniConfig, families);
     }
 
     /** The agent's settings, with this network's values for the Node object. */
@@ -107,10 +117,12 @@ public record OverlayWiring(boolean enabled, Vtep vtep, String bridge, NodeFamil
         Overlay.Parts parts = new Overlay.Parts(
                 context.node().name(),
                 vtep,
-                pods(),
-                services(),
+                families::current,
                 VtepFactory.of(vtep),
-                listener -> listen(vtep.device(), listener),
+                listener -> {
+                    listen(vtep.device(), listener);
+                    families.forEach(_ -> listener.run());
+                },
                 others,
                 context.feed(),
                 context.blocking());

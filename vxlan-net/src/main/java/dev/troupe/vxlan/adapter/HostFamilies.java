@@ -59,6 +59,16 @@ public final class HostFamilies {
     }
 
     /**
+     * Lets a device use its IPv6 addresses at once: the pods' bridge would otherwise not answer its first pod for a second
+     * or two, while it looks for duplicates that cannot exist. It must not take a pod for a router either.
+     */
+    void trustAddresses(String device) throws IOException {
+        Path folder = settings.resolve("ipv6/conf").resolve(device);
+        set(folder.resolve("accept_dad"), "0");
+        set(folder.resolve("accept_ra"), "0");
+    }
+
+    /**
      * A host that forwards drops the routes of advertisements at once, and ignores further ones, except on devices with
      * {@code accept_ra} 2. The pods' own devices must never accept any, and so the default for new devices stays.
      */

@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class LinuxOverlay implements OverlayKernel {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxOverlay.class);
     private static final String NO_DEVICE = "does not exist";
+    /** The kernel gives every device a route to it. */
+    private static final String LINK_LOCAL = "fe80::/64";
+
     private static final String EXISTS = "exists";
 
     /** A device that exists for a moment, as a test. */
@@ -83,9 +86,17 @@ public final class LinuxOverlay implements OverlayKernel {
                     "cannot read the device " + device + ": " + links.errors().strip());
         }
         JsonNode link = json(links).path(0);
-        return new OverlayState(
-                link.isMissingNode() ? Optional.empty() : Optional.of(device(link)),
-                new ForwardingTable(routes(), neighbours(), entries.read()));
+        Optional<DeviceState> found = link.isMissingNode() ? Optional.empty() : Optional.of(device(link));
+        // A node of IPv4 alone runs no further commands.
+        boolean hasV6 =
+                found.stream().flatMap(state -> state.addresses().stream()).anyMatch(own -> own.contains(":"));
+        Set<Route> routes = new HashSet<>();
+        Set<Neighbour> neighbours = new HashSet<>();
+        for (String family : hasV6 ? List.of("-4", "-6") : List.of("-4")) {
+            routes.addAll(routes(family));
+            neighbours.addAll(neighbours(family));
+        }
+        return new OverlayState(found, new ForwardingTable(routes, neighbours, entries.read()));
     }
 
     private static DeviceState device(JsonNode link) {
@@ -95,12 +106,13 @@ public final class LinuxOverlay implements OverlayKernel {
                 data.path("id").asInt(),
                 data.path("port").asInt(),
                 Json.text(data, "link"),
-                Json.text(data, "local"),
+                Json.text(data, data.has("local6") ? "local6" : "local"),
                 Json.text(link, "address"),
                 data.path("learning").asBoolean());
-        List<String> addresses = new ArrayList<>();
+        Set<String> addresses = new HashSet<>();
         for (JsonNode address : link.path("addr_info")) {
-            if (Json.text(address, "family").equals("inet")) {
+            if (Json.text(address, "family").equals("inet")
+                    || !Json.text(address, "scope").equals("link")) {
                 addresses.add(Json.text(address, "local") + "/"
                         + address.path("prefixlen").asInt());
             }
@@ -109,7 +121,7 @@ public final class LinuxOverlay implements OverlayKernel {
         for (JsonNode flag : link.path("flags")) {
             up |= flag.asText().equals("UP");
         }
-        return new DeviceState(tunnel, link.path("mtu").asInt(), String.join(" ", addresses), up);
+        return new DeviceState(tunnel, link.path("mtu").asInt(), addresses, up);
     }
 
     /** The kernel calls both kinds of tuntap device {@code tun}. */
@@ -118,17 +130,19 @@ public final class LinuxOverlay implements OverlayKernel {
         return kind.equals("tun") ? Json.text(linkinfo.path("info_data"), "type") : kind;
     }
 
-    private Set<Route> routes() throws IOException {
+    private Set<Route> routes(String family) throws IOException {
         Set<Route> routes = new HashSet<>();
-        for (JsonNode route : json(run("", "ip", "-4", "-j", "route", "show", "dev", device))) {
-            routes.add(new Route(Json.text(route, "dst"), Json.text(route, "gateway")));
+        for (JsonNode route : json(run("", "ip", family, "-j", "route", "show", "dev", device))) {
+            if (!Json.text(route, "dst").equals(LINK_LOCAL)) {
+                routes.add(new Route(Json.text(route, "dst"), Json.text(route, "gateway")));
+            }
         }
         return routes;
     }
 
-    private Set<Neighbour> neighbours() throws IOException {
+    private Set<Neighbour> neighbours(String family) throws IOException {
         Set<Neighbour> neighbours = new HashSet<>();
-        for (JsonNode neighbour : json(run("", "ip", "-4", "-j", "neigh", "show", "dev", device))) {
+        for (JsonNode neighbour : json(run("", "ip", family, "-j", "neigh", "show", "dev", device))) {
             boolean permanent = neighbour.path("state").path(0).asText().equals("PERMANENT");
             neighbours.add(new Neighbour(Json.text(neighbour, "dst"), Json.text(neighbour, "lladdr"), permanent));
         }

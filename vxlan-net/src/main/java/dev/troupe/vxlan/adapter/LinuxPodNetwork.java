@@ -1,7 +1,8 @@
 package dev.troupe.vxlan.adapter;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.host.file.KernelFiles;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.StaleReservations;
@@ -24,31 +25,45 @@ public final class LinuxPodNetwork {
     /** The name of the network's file for the runtime. */
     public static final String CONFLIST = "10-troupe.conflist";
 
-    private static final String FORWARDING = "ip_forward";
-
     private final PodNetwork network;
     private final Path cniConfig;
-    private final Path settings;
+    private final HostFamilies host;
 
     /**
      * @param cniConfig the folder that the runtime reads
      */
     public LinuxPodNetwork(PodNetwork network, Path cniConfig) {
-        this(network, cniConfig, Path.of("/proc/sys/net/ipv4"));
+        this(network, cniConfig, new HostFamilies());
     }
 
-    LinuxPodNetwork(PodNetwork network, Path cniConfig, Path settings) {
+    LinuxPodNetwork(PodNetwork network, Path cniConfig, HostFamilies host) {
         this.network = network;
         this.cniConfig = cniConfig;
-        this.settings = settings;
+        this.host = host;
     }
 
     /** Enables packet forwarding on the node, and writes the runtime's network configuration. Idempotent. */
     public void install() throws IOException {
-        set(settings.resolve(FORWARDING), "1");
+        for (IpFamily family : network.subnets().families()) {
+            host.forward(family);
+        }
+        if (network.subnets().of(IpFamily.V6).isPresent()) {
+            // The plugin would create it with the kernel's defaults.
+            createBridge();
+            host.trustAddresses(network.bridge());
+        }
         Files.createDirectories(network.reservations());
         Files.createDirectories(cniConfig);
         DurableFiles.write(cniConfig.resolve(CONFLIST), DurableFiles.Access.PRIVATE, network.conflist());
+    }
+
+    private void createBridge() throws IOException {
+        String command = "ip link add name " + network.bridge() + " mtu " + network.mtuBytes() + " type bridge";
+        Subprocess.Result made = Subprocess.run(List.of(command.split(" ")), "", Subprocess.USUAL_LIMIT);
+        if (made.exitCode() != 0 && !made.errors().contains("exists")) {
+            throw new IOException("cannot create the bridge " + network.bridge() + ": "
+                    + made.errors().strip());
+        }
     }
 
     /** Frees the addresses of sandboxes that do not exist any more; call it while no pod is starting. */
@@ -79,7 +94,8 @@ public final class LinuxPodNetwork {
             return owners;
         }
         // Besides the addresses, the folder has host-local's lock and the last address that it assigned.
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "[0-9]*.*")) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                folder, file -> IpAddress.read(file.getFileName().toString()).isPresent())) {
             for (Path file : files) {
                 try {
                     owners.put(file.getFileName().toString(), Files.readString(file));
@@ -89,12 +105,5 @@ public final class LinuxPodNetwork {
             }
         }
         return owners;
-    }
-
-    /** Writes only differences: /proc/sys may be read-only where it is already set. */
-    private static void set(Path setting, String value) throws IOException {
-        if (!Files.readString(setting).strip().equals(value)) {
-            KernelFiles.write(setting, value);
-        }
     }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.vxlan.adapter;
 
+import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
 import dev.troupe.vxlan.plan.NetworkRanges;
@@ -10,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
+import java.util.List;
 import java.util.Optional;
 
 /** The network between this machine and other nodes: the underlay of the pod network. */
@@ -53,9 +56,47 @@ public final class MachineNetwork {
      * @throws IllegalArgumentException with the required MTU
      */
     public static void requireMtu(String address) {
+        requireMtu(address, IpFamily.V4);
+    }
+
+    /**
+     * Refuses a machine that cannot have these ranges: they overlap, it lacks a family, or its MTU is too small for one.
+     *
+     * @throws IllegalArgumentException with the cause
+     */
+    public static void require(String pods, String services, String address) {
+        NetworkRanges ranges = ranges(pods, services, address);
+        ranges.check();
+        for (IpFamily family : ranges.pods().families()) {
+            try {
+                new HostFamilies().require(family);
+            } catch (IOException e) {
+                throw new IllegalArgumentException(Failures.text(e), e);
+            }
+            requireMtu(address, family);
+            for (IpNetwork link : linksOfDevice(address)) {
+                // That of the node's own address is checked above.
+                if (IpFamily.of(link) == family && family != IpFamily.of(IpAddress.parse(address))) {
+                    new NetworkRanges(ranges.pods(), ranges.services(), Optional.of(link)).check();
+                }
+            }
+        }
+    }
+
+    /** The networks of all addresses of the device that has this one. */
+    private static List<IpNetwork> linksOfDevice(String address) {
+        return device(address).stream()
+                .flatMap(device -> device.getInterfaceAddresses().stream())
+                .filter(own -> own.getNetworkPrefixLength()
+                        < IpAddress.of(own.getAddress()).bits())
+                .map(own -> around(IpAddress.of(own.getAddress()).toString(), own.getNetworkPrefixLength()))
+                .toList();
+    }
+
+    private static void requireMtu(String address, IpFamily family) {
         device(address).ifPresent(device -> {
             try {
-                PodNetwork.mtuOver(device.getName(), device.getMTU());
+                PodNetwork.mtuOver(device.getName(), device.getMTU(), IpFamily.of(IpAddress.parse(address)), family);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -29,8 +29,8 @@ public final class NetlinkMonitor {
     private static final int SOCK_RAW = 3;
     private static final int SOCK_CLOEXEC = 0x80000;
     private static final int NETLINK_ROUTE = 0;
-    /** RTMGRP_LINK, RTMGRP_NEIGH, RTMGRP_IPV4_IFADDR and RTMGRP_IPV4_ROUTE. */
-    private static final int GROUPS = 0x1 | 0x4 | 0x10 | 0x40;
+    /** RTMGRP_LINK, RTMGRP_NEIGH, and RTMGRP_…_IFADDR and RTMGRP_…_ROUTE of IPv4 and IPv6. */
+    private static final int GROUPS = 0x1 | 0x4 | 0x10 | 0x40 | 0x100 | 0x400;
 
     /** struct sockaddr_nl. */
     private static final long ADDRESS_BYTES = 12;

@@ -70,7 +70,7 @@ public final class UserOverlay implements OverlayKernel {
                         device.tunnel().mac(),
                         false),
                 device.mtuBytes(),
-                device.address(),
+                device.addresses(),
                 device.up());
     }
 

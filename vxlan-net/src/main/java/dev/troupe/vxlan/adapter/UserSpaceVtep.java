@@ -1,6 +1,7 @@
 package dev.troupe.vxlan.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.vxlan.plan.DropReport;
 import dev.troupe.vxlan.plan.ForwardingTable;
@@ -107,7 +108,8 @@ final class UserSpaceVtep {
     }
 
     private DatagramChannel openChannel() throws IOException {
-        DatagramChannel opened = DatagramChannel.open(StandardProtocolFamily.INET);
+        DatagramChannel opened = DatagramChannel.open(
+                vtep.underlayFamily() == IpFamily.V4 ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
         try {
             opened.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
             opened.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BUFFER_BYTES);

@@ -1,14 +1,21 @@
 package dev.troupe.vxlan.plan;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * The current state of the device.
  *
  * @param tunnel properties that cannot change while the device exists
  * @param mtuBytes of packets inside
- * @param address its own IPv4 address in CIDR notation, empty for none
+ * @param addresses its own addresses in CIDR notation, except link-local ones
  * @param up whether it accepts packets
  */
-public record DeviceState(Tunnel tunnel, int mtuBytes, String address, boolean up) {
+public record DeviceState(Tunnel tunnel, int mtuBytes, Set<String> addresses, boolean up) {
+
+    public DeviceState {
+        addresses = Set.copyOf(addresses);
+    }
 
     /**
      * @param kind of device; {@code vxlan} or {@code tap}, unless another program has created it
@@ -43,7 +50,10 @@ public record DeviceState(Tunnel tunnel, int mtuBytes, String address, boolean u
                         vtep.mac(),
                         false),
                 vtep.mtuBytes(),
-                vtep.subnet().base() + "/32",
+                vtep.subnets().networks().stream()
+                        .map(Vtep::addressIn)
+                        .map(address -> address + "/" + address.bits())
+                        .collect(Collectors.toSet()),
                 true);
     }
 }

@@ -12,6 +12,7 @@ final class Ethernet {
     static final int HEADER_BYTES = 14;
 
     static final int TYPE_IPV4 = 0x0800;
+    static final int TYPE_IPV6 = 0x86dd;
     static final int TYPE_ARP = 0x0806;
     /** IEEE 802.1Q and 802.1ad: a VLAN tag follows. */
     private static final int TYPE_TAG = 0x8100;

@@ -1,9 +1,10 @@
 package dev.troupe.vxlan.plan;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpNetwork;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * How packets reach other nodes' pods: a route for each subnet, the hardware address of its gateway, and the machine to
@@ -11,6 +12,8 @@ import java.util.stream.Collectors;
  */
 public record ForwardingTable(Set<Route> routes, Set<Neighbour> neighbours, Set<Entry> entries) {
     public static final ForwardingTable EMPTY = new ForwardingTable(Set.of(), Set.of(), Set.of());
+
+    private static final long LINK_LOCAL = 0xfe80L << 48;
 
     /**
      * @param subnet in CIDR notation
@@ -46,16 +49,25 @@ public record ForwardingTable(Set<Route> routes, Set<Neighbour> neighbours, Set<
 
     /** The table for these peers. */
     public static ForwardingTable of(List<Peer> peers) {
-        return new ForwardingTable(
-                peers.stream()
-                        .map(peer -> new Route(
-                                peer.subnet().toString(), peer.subnet().base().toString()))
-                        .collect(Collectors.toSet()),
-                peers.stream()
-                        .map(peer -> new Neighbour(peer.subnet().base().toString(), peer.mac(), true))
-                        .collect(Collectors.toSet()),
-                peers.stream()
-                        .map(peer -> new Entry(peer.mac(), peer.address()))
-                        .collect(Collectors.toSet()));
+        Set<Route> routes = new HashSet<>();
+        Set<Neighbour> neighbours = new HashSet<>();
+        Set<Entry> entries = new HashSet<>();
+        for (Peer peer : peers) {
+            for (IpNetwork subnet : peer.subnets().networks()) {
+                String gateway = gateway(subnet, peer.mac()).toString();
+                routes.add(new Route(subnet.toString(), gateway));
+                neighbours.add(new Neighbour(gateway, peer.mac(), true));
+            }
+            entries.add(new Entry(peer.mac(), peer.address()));
+        }
+        return new ForwardingTable(routes, neighbours, entries);
+    }
+
+    /**
+     * A gateway only names a neighbour entry. For IPv6 it is link-local, because the kernel refuses any other one that a
+     * route of the host covers.
+     */
+    private static IpAddress gateway(IpNetwork subnet, String mac) {
+        return subnet.base().isV4() ? subnet.base() : new IpAddress(false, LINK_LOCAL, Ethernet.parse(mac));
     }
 }

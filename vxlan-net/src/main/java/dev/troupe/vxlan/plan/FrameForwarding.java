@@ -105,7 +105,7 @@ public final class FrameForwarding {
         for (ForwardingTable.Route route : table.routes()) {
             Long mac = macOfGateway.get(route.gateway());
             if (mac != null) {
-                owners.add(new Owner(IpNetwork.parseV4(route.subnet()), mac));
+                owners.add(new Owner(IpNetwork.parse(route.subnet()), mac));
             }
         }
         return new FrameForwarding(own, ways, Map.copyOf(members), List.copyOf(owners));

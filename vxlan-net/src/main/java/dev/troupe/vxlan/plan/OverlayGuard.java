@@ -1,6 +1,7 @@
 package dev.troupe.vxlan.plan;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.vxlan.plan.ForwardingTable.Entry;
 import java.util.stream.Collectors;
 
@@ -18,31 +19,42 @@ public final class OverlayGuard {
     public static String of(Vtep vtep, ForwardingTable table) {
         String members = table.entries().stream()
                 .map(Entry::destination)
-                .map(IpAddress::parseV4)
+                .map(IpAddress::parse)
                 .sorted()
                 .map(IpAddress::toString)
                 .collect(Collectors.joining(", "));
+        IpFamily family = vtep.underlayFamily();
         // The VNI follows 8 bytes of UDP's header and 4 of VXLAN's.
-        return remove()
+        return remove(family)
                 + """
-                table ip %1$s {
+                table %5$s %1$s {
                   set nodes {
-                    type ipv4_addr
+                    type %6$s
                 %2$s  }
                   chain received {
                     type filter hook input priority -300; policy accept;
-                    udp dport %3$d @th,96,24 %4$d ip saddr != @nodes counter drop
+                    udp dport %3$d @th,96,24 %4$d %5$s saddr != @nodes counter drop
                   }
                 }
                 """.formatted(
                                 NAME,
                                 members.isEmpty() ? "" : "    elements = { " + members + " }\n",
                                 vtep.udpPort(),
-                                vtep.vni());
+                                vtep.vni(),
+                                word(family),
+                                family == IpFamily.V4 ? "ipv4_addr" : "ipv6_addr");
     }
 
     /** Deletes the rule; harmless if there is none. */
     public static String remove() {
-        return "table ip " + NAME + " {\n}\ndelete table ip " + NAME + "\n";
+        return remove(IpFamily.V4) + remove(IpFamily.V6);
+    }
+
+    private static String remove(IpFamily family) {
+        return "table %1$s %2$s {\n}\ndelete table %1$s %2$s\n".formatted(word(family), NAME);
+    }
+
+    private static String word(IpFamily family) {
+        return family == IpFamily.V4 ? "ip" : "ip6";
     }
 }

@@ -65,10 +65,16 @@ public record OverlayPlan(
                 entries);
         lines(
                 without(desired.routes(), existing.routes()),
-                route -> "route replace " + route.subnet()
-                        + (route.gateway().isEmpty() ? into : " via " + route.gateway() + into + " onlink"),
+                route -> "route replace " + route.subnet() + way(route, into),
                 routes);
         return new OverlayPlan(!kept, desired, links, entries, routes);
+    }
+
+    private static String way(ForwardingTable.Route route, String into) {
+        if (route.gateway().isEmpty()) {
+            return into;
+        }
+        return " via " + route.gateway() + into + (isV6(route.gateway()) ? "" : " onlink");
     }
 
     private static Set<String> addresses(ForwardingTable existing, ForwardingTable desired) {
@@ -91,7 +97,7 @@ public record OverlayPlan(
                 ip.add("link del " + vtep.device());
             }
             make(vtep, ip);
-            ip.add("addr add " + desired.address() + " dev " + vtep.device());
+            lines(desired.addresses(), address -> addition(address, vtep), ip);
             ip.add("link set " + vtep.device() + " up");
             return false;
         }
@@ -99,14 +105,21 @@ public record OverlayPlan(
         if (device.mtuBytes() != vtep.mtuBytes()) {
             ip.add("link set " + vtep.device() + " mtu " + vtep.mtuBytes());
         }
-        if (!device.address().equals(desired.address())) {
-            ip.add("addr flush dev " + vtep.device());
-            ip.add("addr add " + desired.address() + " dev " + vtep.device());
-        }
+        // One by one: the routes of a family would go with its last address.
+        lines(without(device.addresses(), desired.addresses()), old -> "addr del " + old + " dev " + vtep.device(), ip);
+        lines(without(desired.addresses(), device.addresses()), address -> addition(address, vtep), ip);
         if (!device.up()) {
             ip.add("link set " + vtep.device() + " up");
         }
         return true;
+    }
+
+    private static String addition(String address, Vtep vtep) {
+        return "addr add " + address + " dev " + vtep.device() + (isV6(address) ? " nodad noprefixroute" : "");
+    }
+
+    private static boolean isV6(String address) {
+        return address.contains(":");
     }
 
     private static void make(Vtep vtep, List<String> ip) {

@@ -2,9 +2,11 @@ package dev.troupe.vxlan.plan;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node its name
  * @param created when the Node was created; an empty text if that is unknown
- * @param subnet of its pods
- * @param address its IPv4 address on the underlay
+ * @param subnets of its pods, the primary one first
+ * @param address its address on the underlay
  * @param mac its VTEP's hardware address
  */
-public record PeerClaim(String node, String created, String subnet, String address, String mac) {
+public record PeerClaim(String node, String created, List<String> subnets, String address, String mac) {
     /** The annotation of a Node object that holds its VTEP's hardware address. */
     public static final String MAC_ANNOTATION = "troupe.dev/vtep-mac";
 
@@ -32,11 +34,11 @@ public record PeerClaim(String node, String created, String subnet, String addre
     public static @Nullable PeerClaim of(NodeView node) {
         ObjectMetaView metadata = node.metadata();
         String mac = metadata.annotation(MAC_ANNOTATION);
-        String subnet = node.spec().podCIDR();
+        List<String> subnets = node.spec().podCIDRs();
         String address = node.status().internalIP();
-        return mac.isEmpty() || subnet.isEmpty() || address.isEmpty()
+        return mac.isEmpty() || subnets.isEmpty() || address.isEmpty()
                 ? null
-                : new PeerClaim(metadata.name(), metadata.creationTimestampText(), subnet, address, mac);
+                : new PeerClaim(metadata.name(), metadata.creationTimestampText(), subnets, address, mac);
     }
 
     /** @throws IllegalArgumentException for malformed addresses */
@@ -44,9 +46,8 @@ public record PeerClaim(String node, String created, String subnet, String addre
         if (!MAC.matcher(mac).matches() || (Integer.parseInt(mac.substring(0, 2), 16) & GROUP_BIT) != 0) {
             throw new IllegalArgumentException("not the hardware address of one device: " + mac);
         }
-        IpAddress.parseV4(address);
-        IpNetwork pods = IpNetwork.parseV4(subnet);
-        PodNetwork.requireSubnet(pods);
-        return new Peer(node, pods, address, mac);
+        IpRanges pods = new IpRanges(subnets.stream().map(IpNetwork::parse).toList());
+        pods.networks().forEach(PodNetwork::requireSubnet);
+        return new Peer(node, pods, IpAddress.parse(address).toString(), mac);
     }
 }

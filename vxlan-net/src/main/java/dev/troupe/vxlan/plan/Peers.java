@@ -1,7 +1,10 @@
 package dev.troupe.vxlan.plan;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,9 +31,9 @@ public record Peers(List<Peer> peers, SortedMap<String, String> refused) {
      * itself.
      *
      * @param own this node, which is no peer
-     * @param network the range of all pods; a subnet elsewhere is refused
+     * @param network the ranges of all pods in the families that this node uses; a subnet elsewhere in them is refused
      */
-    public static Peers of(Collection<PeerClaim> nodes, Vtep own, String ownName, IpNetwork network) {
+    public static Peers of(Collection<PeerClaim> nodes, Vtep own, String ownName, IpRanges network) {
         List<Peer> peers = new ArrayList<>();
         SortedMap<String, String> refused = new TreeMap<>();
         Claims claims = new Claims(own, network);
@@ -39,7 +42,7 @@ public record Peers(List<Peer> peers, SortedMap<String, String> refused) {
                 .sorted(PeerClaim.BY_AGE)
                 .forEach(node -> {
                     try {
-                        Peer peer = node.peer();
+                        Peer peer = within(network, node.peer());
                         claims.check(peer).ifPresentOrElse(why -> refused.put(peer.node(), why), () -> peers.add(peer));
                     } catch (IllegalArgumentException malformed) {
                         refused.put(node.node(), Failures.text(malformed));
@@ -49,32 +52,45 @@ public record Peers(List<Peer> peers, SortedMap<String, String> refused) {
         return new Peers(peers, refused);
     }
 
+    /** Without a second subnet of a family that this node does not use, or not yet. */
+    private static Peer within(IpRanges network, Peer peer) {
+        return network.networks().size() > 1 ? peer : new Peer(peer.node(), peer.subnet(), peer.address(), peer.mac());
+    }
+
     /** The subnets and addresses already in use. */
     private static final class Claims {
-        private final IpNetwork network;
+        private final IpRanges network;
+        private final IpFamily underlay;
         private final List<IpNetwork> subnets = new ArrayList<>();
         private final Set<String> addresses = new HashSet<>();
         private final Set<String> macs = new HashSet<>();
 
-        Claims(Vtep own, IpNetwork network) {
+        Claims(Vtep own, IpRanges network) {
+            this.underlay = own.underlayFamily();
             this.network = network;
-            subnets.add(own.subnet());
+            subnets.addAll(own.subnets().networks());
             addresses.add(own.underlayAddress());
             macs.add(own.mac());
         }
 
         /** Why the peer's claims conflict; without a conflict they are reserved for it. */
         Optional<String> check(Peer peer) {
-            if (!network.contains(peer.subnet())) {
-                return Optional.of("its subnet " + peer.subnet() + " is not in the pod network " + network);
+            for (IpNetwork subnet : peer.subnets().networks()) {
+                if (network.networks().stream().noneMatch(range -> range.contains(subnet))) {
+                    return Optional.of("its subnet " + subnet + " is not in the pod network " + network);
+                }
+                if (subnets.stream().anyMatch(subnet::overlaps)) {
+                    return Optional.of("its subnet " + subnet + " overlaps another node's");
+                }
             }
-            if (subnets.stream().anyMatch(peer.subnet()::overlaps)) {
-                return Optional.of("its subnet " + peer.subnet() + " overlaps another node's");
+            if (IpFamily.of(IpAddress.parse(peer.address())) != underlay) {
+                return Optional.of(
+                        "its address " + peer.address() + " is not of " + underlay.apiName() + ", as this node's is");
             }
             if (addresses.contains(peer.address()) || macs.contains(peer.mac())) {
                 return Optional.of("another node has its address " + peer.address() + " or " + peer.mac());
             }
-            subnets.add(peer.subnet());
+            subnets.addAll(peer.subnets().networks());
             addresses.add(peer.address());
             macs.add(peer.mac());
             return Optional.empty();

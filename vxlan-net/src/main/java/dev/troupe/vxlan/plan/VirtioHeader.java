@@ -18,6 +18,7 @@ public final class VirtioHeader {
 
     private static final int NEEDS_CHECKSUM = 1;
     private static final int GSO_TCPV4 = 1;
+    private static final int GSO_TCPV6 = 4;
 
     private static final int GSO_TYPE = 1;
     private static final int HEADER_LENGTH = 2;
@@ -32,6 +33,12 @@ public final class VirtioHeader {
     private static final int IP_ADDRESSES = 12;
     /** The offset of a fragment, and the flag for further fragments. */
     private static final int FRAGMENT_BITS = 0x3fff;
+
+    private static final int IP6_VERSION = 6;
+    private static final int IP6_BYTES = 40;
+    private static final int IP6_PAYLOAD_LENGTH = 4;
+    private static final int IP6_NEXT_HEADER = 6;
+    private static final int IP6_ADDRESSES = 8;
 
     private static final int TCP = 6;
     private static final int TCP_MIN_BYTES = 20;
@@ -48,7 +55,7 @@ public final class VirtioHeader {
     private VirtioHeader() {}
 
     /**
-     * Writes the header for a received frame that is passed to the kernel. Frames that are malformed or not IPv4 are
+     * Writes the header for a received frame that is passed to the kernel. Frames that are malformed, not IP, or have extension headers are
      * left to the kernel.
      *
      * @param buffer big-endian
@@ -60,18 +67,29 @@ public final class VirtioHeader {
         buffer.putLong(at, 0).putShort(at + CHECKSUM_OFFSET, (short) 0);
         int ip = at + BYTES + Ethernet.HEADER_BYTES;
         int packetBytes = length - Ethernet.HEADER_BYTES;
-        if (packetBytes < IP_MIN_BYTES || Ethernet.type(buffer, at + BYTES) != Ethernet.TYPE_IPV4) {
+        if (packetBytes < IP_MIN_BYTES) {
             return;
         }
-        int headerBytes = (buffer.get(ip) & NIBBLE) * WORD;
-        int totalBytes = unsigned(buffer, ip + IP_TOTAL_LENGTH);
-        if (buffer.get(ip) >>> WORD != WORD
-                || headerBytes < IP_MIN_BYTES
-                || totalBytes > packetBytes
-                || (unsigned(buffer, ip + IP_FRAGMENT) & FRAGMENT_BITS) != 0) {
-            return;
+        int type = Ethernet.type(buffer, at + BYTES);
+        int version = buffer.get(ip) >>> WORD;
+        if (type == Ethernet.TYPE_IPV4 && version == WORD) {
+            int headerBytes = (buffer.get(ip) & NIBBLE) * WORD;
+            int totalBytes = unsigned(buffer, ip + IP_TOTAL_LENGTH);
+            if (headerBytes >= IP_MIN_BYTES
+                    && totalBytes <= packetBytes
+                    && (unsigned(buffer, ip + IP_FRAGMENT) & FRAGMENT_BITS) == 0) {
+                put(buffer, at, buffer.get(ip + IP_PROTOCOL), headerBytes, totalBytes, mtuBytes);
+            }
+        } else if (type == Ethernet.TYPE_IPV6 && version == IP6_VERSION && packetBytes >= IP6_BYTES) {
+            int totalBytes = IP6_BYTES + unsigned(buffer, ip + IP6_PAYLOAD_LENGTH);
+            if (totalBytes <= packetBytes) {
+                put(buffer, at, buffer.get(ip + IP6_NEXT_HEADER), IP6_BYTES, totalBytes, mtuBytes);
+            }
         }
-        switch (buffer.get(ip + IP_PROTOCOL)) {
+    }
+
+    private static void put(ByteBuffer buffer, int at, int protocol, int headerBytes, int totalBytes, int mtuBytes) {
+        switch (protocol) {
             case TCP -> {
                 if (totalBytes - headerBytes >= TCP_MIN_BYTES) {
                     if (totalBytes > mtuBytes) {
@@ -116,7 +134,7 @@ public final class VirtioHeader {
         int ip = at + BYTES + Ethernet.HEADER_BYTES;
         int sum = pseudoHeader(buffer, ip, TCP, totalBytes - headerBytes);
         buffer.putShort(tcp + TCP_CHECKSUM, (short) sum);
-        buffer.put(at, (byte) NEEDS_CHECKSUM).put(at + GSO_TYPE, (byte) GSO_TCPV4);
+        buffer.put(at, (byte) NEEDS_CHECKSUM).put(at + GSO_TYPE, (byte) (isV6(buffer, ip) ? GSO_TCPV6 : GSO_TCPV4));
         putNative(buffer, at + HEADER_LENGTH, Ethernet.HEADER_BYTES + headerBytes + tcpHeaderBytes);
         putNative(buffer, at + GSO_SIZE, segmentBytes);
         putNative(buffer, at + CHECKSUM_START, Ethernet.HEADER_BYTES + headerBytes);
@@ -126,11 +144,17 @@ public final class VirtioHeader {
     /** The sum of addresses, protocol and length (RFC 9293, section 3.1), not complemented. */
     private static int pseudoHeader(ByteBuffer buffer, int ip, int protocol, int bytes) {
         int sum = protocol + bytes;
-        for (int i = 0; i < 2 * Integer.BYTES; i += Short.BYTES) {
-            sum += unsigned(buffer, ip + IP_ADDRESSES + i);
+        boolean isV6 = isV6(buffer, ip);
+        // In both versions the addresses end the header's fixed part.
+        for (int i = isV6 ? IP6_ADDRESSES : IP_ADDRESSES; i < (isV6 ? IP6_BYTES : IP_MIN_BYTES); i += Short.BYTES) {
+            sum += unsigned(buffer, ip + i);
         }
         sum = (sum & LOW) + (sum >>> Short.SIZE);
         return (sum & LOW) + (sum >>> Short.SIZE);
+    }
+
+    private static boolean isV6(ByteBuffer buffer, int ip) {
+        return buffer.get(ip) >>> WORD == IP6_VERSION;
     }
 
     private static int unsigned(ByteBuffer buffer, int at) {

@@ -1,9 +1,13 @@
 package dev.troupe.vxlan.plan;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.util.Locale;
+import dev.troupe.api.IpRanges;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * This node's VXLAN tunnel end point (RFC 7348), and the desired state of its device.
@@ -12,10 +16,10 @@ import java.util.Locale;
  * @param vni the number of the virtual network, below 2^24; the same on all nodes
  * @param udpPort on which all nodes receive
  * @param underlay the device that leads to other nodes
- * @param underlayAddress this node's IPv4 address there
+ * @param underlayAddress this node's address there, of either family
  * @param mac the device's own address, see {@link #macOf}
  * @param mtuBytes the largest packet inside of the tunnel
- * @param subnet of this node's pods; its lowest address is the device's
+ * @param subnets of this node's pods; the device has an address in each, see {@link #addressIn}
  * @param forwarder what encapsulates frames
  */
 public record Vtep(
@@ -26,7 +30,7 @@ public record Vtep(
         String underlayAddress,
         String mac,
         int mtuBytes,
-        IpNetwork subnet,
+        IpRanges subnets,
         Forwarder forwarder) {
     private static final int VNI_LIMIT = 1 << 24;
     private static final int PORT_LIMIT = 1 << 16;
@@ -53,7 +57,7 @@ public record Vtep(
         USER
     }
 
-    /** A VTEP for which the kernel forwards. */
+    /** A VTEP of one family for which the kernel forwards. */
     public Vtep(
             String device,
             int vni,
@@ -63,25 +67,62 @@ public record Vtep(
             String mac,
             int mtuBytes,
             IpNetwork subnet) {
-        this(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, subnet, Forwarder.KERNEL);
+        this(
+                device,
+                vni,
+                udpPort,
+                underlay,
+                underlayAddress,
+                mac,
+                mtuBytes,
+                new IpRanges(List.of(subnet)),
+                Forwarder.KERNEL);
     }
 
     /** The same for which {@code other} forwards. */
     public Vtep by(Forwarder other) {
-        return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, subnet, other);
+        return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, subnets, other);
+    }
+
+    /** The same with other subnets. */
+    public Vtep with(IpRanges others) {
+        return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, others, forwarder);
+    }
+
+    /** The subnet of the primary family. */
+    public IpNetwork subnet() {
+        return subnets.primary();
+    }
+
+    /** The family of the datagrams between nodes. */
+    public IpFamily underlayFamily() {
+        return IpFamily.of(IpAddress.parse(underlayAddress));
+    }
+
+    /**
+     * The address of a node's VTEP in a subnet of its pods: the lowest one in IPv4. In IPv6 that one is the anycast address
+     * of routers, for which neighbour discovery is slow and TCP refused, so the VTEP shares the next one with the bridge.
+     */
+    public static IpAddress addressIn(IpNetwork subnet) {
+        return subnet.address(subnet.base().isV4() ? 0 : 1);
     }
 
     /**
      * A hardware address derived from the node's own address, so that a device that is created again keeps it: locally
      * administered, and different for each node.
      *
-     * @throws IllegalArgumentException if it is not an IPv4 address
+     * @throws IllegalArgumentException if it is no address
      */
     public static String macOf(String address) {
-        if (!(InetAddress.ofLiteral(address) instanceof Inet4Address ipv4)) {
-            throw new IllegalArgumentException("not an IPv4 address: " + address);
+        IpAddress own = IpAddress.parse(address);
+        byte[] bytes = own.toInetAddress().getAddress();
+        HexFormat hex = HexFormat.ofDelimiter(":");
+        if (own.isV4()) {
+            return "02:74:" + hex.formatHex(bytes);
         }
-        byte[] bytes = ipv4.getAddress();
-        return String.format(Locale.ROOT, "02:74:%02x:%02x:%02x:%02x", bytes[0], bytes[1], bytes[2], bytes[3]);
+        // 40 bits of a hash, because any part of the address alone may be the same on two nodes.
+        long hash = UUID.nameUUIDFromBytes(bytes).getLeastSignificantBits();
+        return "06:"
+                + hex.formatHex(ByteBuffer.allocate(Long.BYTES).putLong(hash).array(), 3, Long.BYTES);
     }
 }

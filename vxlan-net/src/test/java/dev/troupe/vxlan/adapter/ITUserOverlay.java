@@ -55,7 +55,7 @@ class ITUserOverlay {
         }
 
         Vtep vtep() {
-            return new Vtep(DEVICE, VNI, PORT, "eth0", address(), Vtep.macOf(address()), 1450, subnet(), forwarder);
+            return new Vtep(DEVICE, VNI, PORT, "eth0", address(), Vtep.macOf(address()), 1450, subnet()).by(forwarder);
         }
 
         String address() {

@@ -2,7 +2,7 @@ package dev.troupe.vxlan.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,15 +21,11 @@ class LinuxPodNetworkTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        Path settings = Files.createDirectories(directory.resolve("proc"));
+        Path settings = Files.createDirectories(directory.resolve("proc/ipv4"));
         Files.writeString(settings.resolve("ip_forward"), "0\n");
         network = new PodNetwork(
-                "test-net",
-                "no-such-bridge",
-                IpNetwork.parseV4("10.244.1.0/24"),
-                1450,
-                directory.resolve("reservations"));
-        linux = new LinuxPodNetwork(network, directory.resolve("net.d"), settings);
+                "test-net", "no-such-bridge", IpRanges.parse("10.244.1.0/24"), 1450, directory.resolve("reservations"));
+        linux = new LinuxPodNetwork(network, directory.resolve("net.d"), new HostFamilies(directory.resolve("proc")));
     }
 
     @Test
@@ -37,7 +33,7 @@ class LinuxPodNetworkTest {
         linux.install();
         linux.install();
 
-        assertThat(directory.resolve("proc/ip_forward")).hasContent("1");
+        assertThat(directory.resolve("proc/ipv4/ip_forward")).hasContent("1");
         assertThat(directory.resolve("net.d"))
                 .isDirectoryContaining(file -> file.endsWith("10-troupe.conflist"))
                 .isDirectoryNotContaining(file -> file.toString().endsWith(".partial"));
@@ -51,9 +47,10 @@ class LinuxPodNetworkTest {
         Files.writeString(notes.resolve("10.244.1.2"), "alive\r\neth0");
         Files.writeString(notes.resolve("10.244.1.3"), "gone\r\neth0");
         Files.writeString(notes.resolve("last_reserved_ip.0"), "10.244.1.3");
+        Files.writeString(notes.resolve("fd17::3"), "gone\r\neth0");
         Files.writeString(notes.resolve("lock"), "");
 
-        assertThat(linux.releaseStale(Set.of("alive"))).containsExactly("10.244.1.3");
+        assertThat(linux.releaseStale(Set.of("alive"))).containsExactly("10.244.1.3", "fd17::3");
 
         assertThat(notes.resolve("10.244.1.2")).exists();
         assertThat(notes.resolve("10.244.1.3")).doesNotExist();

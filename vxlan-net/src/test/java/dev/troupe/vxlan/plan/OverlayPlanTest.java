@@ -94,11 +94,12 @@ class OverlayPlanTest {
     void smallDifferencesOfTheDeviceAreMended() {
         DeviceState asWished = DeviceState.of(OWN);
         OverlayState odd = new OverlayState(
-                Optional.of(new DeviceState(asWished.tunnel(), 1500, "", false)), ForwardingTable.EMPTY);
+                Optional.of(new DeviceState(asWished.tunnel(), 1500, Set.of("10.17.9.0/32"), false)),
+                ForwardingTable.EMPTY);
         assertThat(plan(odd).links())
                 .containsExactly(
                         "link set troupe.vxlan mtu 1450",
-                        "addr flush dev troupe.vxlan",
+                        "addr del 10.17.9.0/32 dev troupe.vxlan",
                         "addr add 10.17.1.0/32 dev troupe.vxlan",
                         "link set troupe.vxlan up");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import java.util.List;
@@ -40,7 +41,7 @@ class PeersTest {
                 .map(PeerClaim::of)
                 .filter(Objects::nonNull)
                 .toList();
-        return Peers.of(claims, OWN, "node-1", PODS);
+        return Peers.of(claims, OWN, "node-1", new IpRanges(List.of(PODS)));
     }
 
     @Test
@@ -104,7 +105,26 @@ class PeersTest {
     @Test
     void aHardwareAddressFollowsFromTheNodes() {
         assertThat(Vtep.macOf("10.213.54.255")).isEqualTo("02:74:0a:d5:36:ff");
-        assertThatThrownBy(() -> Vtep.macOf("::1")).hasMessageContaining("::1");
+        assertThat(Vtep.macOf("fd00:1::1")).matches("06(:[0-9a-f]{2}){5}").isNotEqualTo(Vtep.macOf("fd00:2::1"));
+    }
+
+    @Test
+    void aSecondSubnetCountsOnceThisNodeUsesItsFamily() {
+        List<PeerClaim> claims = List.of(
+                new PeerClaim("a", "1", List.of("10.17.2.0/24", "fd17:0:0:2::/64"), "192.0.2.2", "02:00:00:00:00:02"),
+                new PeerClaim("b", "2", List.of("10.17.3.0/24"), "192.0.2.3", "02:00:00:00:00:03"),
+                new PeerClaim("c", "3", List.of("10.17.4.0/24", "fd17:0:0:1::/64"), "192.0.2.4", "02:00:00:00:00:04"));
+        assertThat(Peers.of(claims, OWN, "node-1", IpRanges.parse("10.17.0.0/16"))
+                        .peers())
+                .extracting(peer -> peer.subnets().toString())
+                .containsExactly("10.17.2.0/24", "10.17.3.0/24", "10.17.4.0/24");
+
+        Vtep both = OWN.with(IpRanges.parse("10.17.1.0/24,fd17:0:0:1::/64"));
+        Peers peers = Peers.of(claims, both, "node-1", IpRanges.parse("10.17.0.0/16,fd17::/56"));
+        assertThat(peers.peers())
+                .extracting(peer -> peer.subnets().toString())
+                .containsExactly("10.17.2.0/24,fd17:0:0:2::/64", "10.17.3.0/24");
+        assertThat(peers.refused().get("c")).contains("fd17:0:0:1::/64 overlaps");
     }
 
     @Test
