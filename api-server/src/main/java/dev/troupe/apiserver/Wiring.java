@@ -5,6 +5,7 @@ import dev.troupe.admission.AuditAnnotations;
 import dev.troupe.admission.NodeRestriction;
 import dev.troupe.admission.dynamic.ConnectAdmission;
 import dev.troupe.admission.dynamic.TimeLimit;
+import dev.troupe.api.Authority;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.openapi.OpenApiDocuments;
@@ -131,9 +132,8 @@ final class Wiring {
                 workers);
         List<Review> reviews = Reviews.all(authorizer, ports.tokens());
         this.resources = resources(reviews);
-        String address = (settings.advertisedHost().isEmpty() ? settings.host() : settings.advertisedHost())
-                + ':'
-                + settings.port();
+        String address = Authority.of(
+                settings.advertisedHost().isEmpty() ? settings.host() : settings.advertisedHost(), settings.port());
         this.paths = new NonResourceRoutes(
                 new HealthHandler(ports.checks()),
                 resources,

@@ -1,6 +1,7 @@
 package dev.troupe.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -52,6 +53,9 @@ final class FormerControlNodes {
 
     /** The entry with the first revision of the era that has listed its predecessors. The others have the port of an address. */
     private static final String ERA = "era";
+
+    /** Stands for the colons of an IPv6 address, which a ConfigMap's keys cannot contain. */
+    private static final char KEY_COLON = '_';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Executor AFTER_A_PAUSE =
@@ -109,7 +113,8 @@ final class FormerControlNodes {
                 .orElseGet(Json::object);
         if (!listed && !Json.text(entries, ERA).equals(Long.toString(era))) {
             entries.put(ERA, Long.toString(era));
-            atStart.forEach(address -> entries.put(address.host(), Integer.toString(address.port())));
+            atStart.forEach(
+                    address -> entries.put(address.host().replace(':', KEY_COLON), Integer.toString(address.port())));
             write(entries);
         }
         listed = true;
@@ -122,7 +127,9 @@ final class FormerControlNodes {
                 .gather(Gatherers.mapConcurrent(
                         Math.max(1, entries.size()),
                         entry -> Optional.of(entry.getKey())
-                                .filter(host -> tell(host, entry.getValue().asText()))))
+                                .filter(host -> tell(
+                                        host.replace(KEY_COLON, ':'),
+                                        entry.getValue().asText()))))
                 .forEach(host -> host.ifPresent(answered::putNull));
         if (!answered.isEmpty() || answeredLastTime) {
             // Twice, because a former node may have announced the address while it was being told.
@@ -135,7 +142,7 @@ final class FormerControlNodes {
     }
 
     private boolean tell(String host, String port) {
-        String address = host + ':' + port;
+        String address = Authority.bracketed(host) + ':' + port;
         try (RestClient client = RestClient.builder(URI.create("https://" + address), tls.get())
                 .connectTimeout(TIMEOUT)
                 .timeout(TIMEOUT)

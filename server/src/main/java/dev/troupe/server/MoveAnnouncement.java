@@ -1,5 +1,6 @@
 package dev.troupe.server;
 
+import dev.troupe.api.Authority;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.NodeAddress;
@@ -91,17 +92,17 @@ final class MoveAnnouncement {
     private boolean tell(StoredObject worker) {
         String name = worker.key().name();
         NodeAddress address = NodeAddress.of(worker.asNode());
-        URI server = URI.create("https://" + address.host() + ':' + address.port());
+        URI server = Authority.https(address.host(), address.port());
         try (RestClient client =
                 RestClient.builder(server, tls.get()).timeout(TIMEOUT).build()) {
-            RestResponse answer = client.post(KubeletServer.MOVED_PATH + "?address=" + node.address() + ':' + apiPort)
+            RestResponse answer = client.post(
+                            KubeletServer.MOVED_PATH + "?address=" + Authority.of(node.address(), apiPort))
                     .send();
             if (answer.missing()) {
                 LOG.warn(
-                        "{} runs an older version: add \"{}:{}\" to its troupe.worker.servers",
+                        "{} runs an older version: add \"{}\" to its troupe.worker.servers",
                         name,
-                        node.address(),
-                        apiPort);
+                        Authority.of(node.address(), apiPort));
             } else {
                 answer.orThrow(name);
             }

@@ -1,6 +1,7 @@
 package dev.troupe.admission.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -38,12 +39,13 @@ record WebhookAddress(
         }
         URI url = URI.create(Json.text(config, "url"));
         String path = url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
-        return new WebhookAddress(url.getHost(), url.getPort() < 0 ? HTTPS : url.getPort(), path, null, authorities);
+        return new WebhookAddress(
+                Authority.bare(url.getHost()), url.getPort() < 0 ? HTTPS : url.getPort(), path, null, authorities);
     }
 
     /** The URL in messages. */
     String url(long timeoutSeconds) {
-        return "https://" + host + ':' + port + uri(timeoutSeconds);
+        return "https://" + Authority.of(host, port) + uri(timeoutSeconds);
     }
 
     String uri(long timeoutSeconds) {

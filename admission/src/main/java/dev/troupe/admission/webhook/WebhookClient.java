@@ -1,5 +1,6 @@
 package dev.troupe.admission.webhook;
 
+import dev.troupe.api.Authority;
 import dev.troupe.authentication.Tls;
 import dev.troupe.host.network.HttpProxy;
 import dev.troupe.httpproxy.EventLoops;
@@ -122,7 +123,7 @@ public final class WebhookClient {
     private RequestOptions options(WebhookAddress address, Duration timeout, @Nullable String traceparent) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.POST)
-                .setHost(address.host())
+                .setHost(Authority.bracketed(address.host()))
                 .setPort(address.port())
                 .setURI(address.uri(seconds(timeout)))
                 .putHeader("Content-Type", "application/json")
@@ -256,6 +257,6 @@ public final class WebhookClient {
         }
         return failure == null || failure instanceof HttpClosedException
                 ? "EOF"
-                : DialFailure.text(address.host() + ':' + address.port(), failure);
+                : DialFailure.text(Authority.of(address.host(), address.port()), failure);
     }
 }

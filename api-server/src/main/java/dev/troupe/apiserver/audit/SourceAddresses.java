@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.audit;
 
+import dev.troupe.api.Authority;
 import io.netty.util.NetUtil;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
@@ -25,7 +26,8 @@ final class SourceAddresses {
             add(addresses, real);
         }
         SocketAddress remote = request.remoteAddress();
-        @Nullable String host = remote == null ? null : remote.hostAddress();
+        @Nullable
+        String host = remote == null || remote.hostAddress() == null ? null : Authority.canonical(remote.hostAddress());
         if (host != null && (addresses.isEmpty() || !addresses.getLast().equals(host))) {
             addresses.add(host);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.authorization.NodeAuthorizer;
@@ -143,7 +144,7 @@ public final class NodeGateway {
             if (node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)) {
                 for (JsonNode address : node.tree().path("status").path("addresses")) {
                     if (Json.text(address, "type").equals("InternalIP")) {
-                        servers.add(Json.text(address, "address") + ':' + apiPort);
+                        servers.add(Authority.of(Json.text(address, "address"), apiPort));
                         break;
                     }
                 }

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.limit;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.httpproxy.TcpKeepAlive;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -95,7 +96,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
 
         private boolean isTo(String localAddress) {
             return channel.localAddress() instanceof InetSocketAddress local
-                    && local.getAddress().getHostAddress().equals(localAddress);
+                    && IpAddress.of(local.getAddress()).toString().equals(localAddress);
         }
 
         /**

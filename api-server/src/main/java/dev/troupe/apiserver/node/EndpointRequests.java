@@ -2,6 +2,7 @@ package dev.troupe.apiserver.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.httpserver.DialFailure;
 import dev.troupe.kubeletapi.stream.StreamTarget;
@@ -42,7 +43,7 @@ final class EndpointRequests {
                 .setPort(target.port())
                 .setSsl(true);
         RequestOptions request = new RequestOptions()
-                .setHost(target.host())
+                .setHost(Authority.bracketed(target.host()))
                 .setPort(target.port())
                 .setURI(target.uri())
                 .putHeader(StreamTarget.Node.REVISION_HEADER, Long.toString(target.revision()));

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.proxy;
 
+import dev.troupe.api.Authority;
 import dev.troupe.authorization.Impersonation;
 import dev.troupe.httpproxy.HopByHopHeaders;
 import dev.troupe.httpserver.UpgradablePosts;
@@ -31,7 +32,7 @@ public final class ForwardedHeaders {
             headers.set("Host", host).set("X-Forwarded-Host", host);
         }
         String before = headers.get(FORWARDED_FOR);
-        String client = http.remoteAddress().hostAddress();
+        String client = Authority.canonical(http.remoteAddress().hostAddress());
         headers.set(FORWARDED_FOR, before == null ? client : before + ", " + client);
         return headers.set("X-Forwarded-Proto", "https").set("X-Forwarded-Uri", http.path());
     }

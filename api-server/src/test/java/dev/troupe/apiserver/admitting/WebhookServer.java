@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.ProxyTest;
 import dev.troupe.pki.CertificateAuthority;
@@ -55,7 +56,7 @@ public final class WebhookServer implements AutoCloseable {
     }
 
     public String address() {
-        return server.getAddress().getHostString();
+        return Authority.canonical(server.getAddress().getHostString());
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -106,8 +107,8 @@ public final class WebhookServer implements AutoCloseable {
 
     /** The {@code clientConfig} of a webhook under this path. */
     public String at(String path) {
-        return "{\"url\":\"https://" + server.getAddress().getHostString() + ":" + port() + path + "\",\"caBundle\":\""
-                + caBundle() + "\"}";
+        return "{\"url\":\"https://" + Authority.of(address(), port()) + path + "\",\"caBundle\":\"" + caBundle()
+                + "\"}";
     }
 
     @Override

@@ -81,6 +81,19 @@ final class WebhookTest {
     }
 
     @Test
+    void aUrlMayHaveAnIpv6Address() throws Exception {
+        hooks.close();
+        hooks = new WebhookServer("::1");
+        hooks.respond("/yes", request -> "{\"allowed\":true}");
+        webhook("Validating", "/yes", "");
+
+        HttpResponse<String> created = server.post(MAPS, map("a", ""));
+
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        assertThat(hooks.requests).hasSize(1);
+    }
+
+    @Test
     void aWebhookLearnsEverythingAboutARequest() throws Exception {
         hooks.respond("/yes", request -> "{\"allowed\":true}");
         webhook("Validating", "/yes", "");

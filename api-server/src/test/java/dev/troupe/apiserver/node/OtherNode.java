@@ -36,13 +36,21 @@ public final class OtherNode implements AutoCloseable {
     }
 
     static OtherNode of(ServerFixture server, KubeletReviews reviews) throws Exception {
-        OtherNode node = new OtherNode(server.link(server.pki, NAME, "127.0.0.1"), server.cluster, reviews);
-        register(server, node.endpoint.port());
+        return at(server, "127.0.0.1", reviews);
+    }
+
+    static OtherNode at(ServerFixture server, String address) throws Exception {
+        return at(server, address, byRoles(server.cluster));
+    }
+
+    private static OtherNode at(ServerFixture server, String address, KubeletReviews reviews) throws Exception {
+        OtherNode node = new OtherNode(address, server.link(server.pki, NAME, address), server.cluster, reviews);
+        register(server, address, node.endpoint.port());
         return node;
     }
 
     public OtherNode(NodeTrust link, ChangeFeed feed) {
-        this(link, feed, byRoles(feed));
+        this("127.0.0.1", link, feed, byRoles(feed));
     }
 
     /** Knows no tokens. */
@@ -50,28 +58,24 @@ public final class OtherNode implements AutoCloseable {
         return KubeletReviews.local(NAME, Tokens.of(Map.of()), new Authorizer(Set.of(), feed, new RbacIndex(feed)));
     }
 
-    private OtherNode(NodeTrust link, ChangeFeed feed, KubeletReviews reviews) {
+    private OtherNode(String address, NodeTrust link, ChangeFeed feed, KubeletReviews reviews) {
         NodeUpgrades upgrades = new NodeUpgrades(images.inbox(), images.inbox(), new SystemdInstaller());
         endpoint = KubeletServer.start(
-                        "127.0.0.1",
-                        link,
-                        pods,
-                        images,
-                        Optional.empty(),
-                        upgrades,
-                        reviews,
-                        feed,
-                        InstantSource.system())
+                        address, link, pods, images, Optional.empty(), upgrades, reviews, feed, InstantSource.system())
                 .toCompletableFuture()
                 .join();
     }
 
     /** Creates a Node object with its endpoint at this port, whatever listens there. */
     static void register(ServerFixture server, int port) {
+        register(server, "127.0.0.1", port);
+    }
+
+    private static void register(ServerFixture server, String address, int port) {
         server.cluster.create(Builders.node(NAME).with(node -> {
             var status = Json.child(node, "status");
             status.withArray("addresses").addObject().put("type", "Hostname").put("address", NAME);
-            status.withArray("addresses").addObject().put("type", "InternalIP").put("address", "127.0.0.1");
+            status.withArray("addresses").addObject().put("type", "InternalIP").put("address", address);
             Json.child(Json.child(status, "daemonEndpoints"), "kubeletEndpoint").put("Port", port);
         }));
         server.cluster.create(Builders.pod(POD.namespace(), POD.name()).onNode(NAME));

@@ -1,8 +1,8 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.IpAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -115,7 +115,7 @@ public final class CertificateAuthority {
         return self;
     }
 
-    /** A server's certificate for these DNS names and IPv4 addresses. */
+    /** A server's certificate for these DNS names and IP addresses. */
     public Identity server(String commonName, List<String> names, Instant now) {
         ExtendedKeyUsage purpose = new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth);
         return leaf(name(commonName, List.of()), purpose, alternativeNames(names), now);
@@ -129,7 +129,7 @@ public final class CertificateAuthority {
     /**
      * A certificate for a node as a client, {@code user} in {@code groups}, and as a server.
      *
-     * @param names DNS names and IPv4 addresses
+     * @param names DNS names and IP addresses
      */
     Identity node(String user, List<String> groups, List<String> names, Instant now) {
         return leaf(name(user, groups), NODE_PURPOSES, alternativeNames(names), now);
@@ -179,23 +179,20 @@ public final class CertificateAuthority {
         return names.stream()
                 .map(CertificateAuthority::plain)
                 .distinct()
-                .map(name -> new GeneralName(
-                        isAddress(name) || name.indexOf(':') >= 0 ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                .map(name -> new GeneralName(isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toList();
     }
 
-    /** Whether a text is an IPv4 address, in the only notation that all clients parse in the same way. */
+    /** Whether a text is an IP address, in a notation that all clients parse in the same way. */
     public static boolean isAddress(String text) {
-        try {
-            return Inet4Address.ofLiteral(text).getHostAddress().equals(text);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return IpAddress.read(text).isPresent();
     }
 
-    /** A name in the form that certificates return; IPv6 addresses have several notations. */
+    /** A name in the form in which names are compared; IPv6 addresses have several notations. */
     static String plain(String name) {
-        return name.indexOf(':') < 0 ? name : InetAddress.ofLiteral(name).getHostAddress();
+        return name.indexOf(':') < 0
+                ? name
+                : IpAddress.of(InetAddress.ofLiteral(name)).toString();
     }
 
     private Identity leaf(X500Name subject, ExtendedKeyUsage purpose, List<GeneralName> names, Instant now) {

@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.Authority;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
@@ -106,7 +107,12 @@ public final class Kubeconfig {
 
     /** Replaces the address of a server. The rest of the file, and its owner, stay the same. */
     public static void move(Path file, String before, String after) throws IOException {
-        replace(file, TextFile.read(file).replace("https://" + before + ':', "https://" + after + ':'));
+        replace(
+                file,
+                TextFile.read(file)
+                        .replace(
+                                "https://" + Authority.bracketed(before) + ':',
+                                "https://" + Authority.bracketed(after) + ':'));
     }
 
     private static void replace(Path file, String text) throws IOException {

@@ -1,5 +1,6 @@
 package dev.troupe.pki;
 
+import dev.troupe.api.Authority;
 import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,7 +90,7 @@ public final class NodeIdentity {
      * Signs a certificate for a node that keeps its private key.
      *
      * @param name the node's name in the API
-     * @param reachedBy the name and the IPv4 addresses for the certificate
+     * @param reachedBy the name and the IP addresses for the certificate
      */
     public static X509Certificate certify(
             CertificateAuthority authority,
@@ -158,7 +159,7 @@ public final class NodeIdentity {
                     ? List.of()
                     : entries.stream()
                             .filter(entry -> entry.get(0).equals(IP_ADDRESS))
-                            .map(entry -> String.valueOf(entry.get(1)))
+                            .map(NodeIdentity::name)
                             .toList();
         } catch (CertificateParsingException e) {
             return List.of();
@@ -171,12 +172,18 @@ public final class NodeIdentity {
         try {
             Collection<List<?>> entries = certificate.getSubjectAlternativeNames();
             if (entries != null) {
-                entries.forEach(entry -> names.add(String.valueOf(entry.get(1))));
+                entries.forEach(entry -> names.add(name(entry)));
             }
         } catch (CertificateParsingException e) {
             throw new IllegalArgumentException("cannot parse the alternative names of a certificate", e);
         }
         return names;
+    }
+
+    /** The JDK writes all eight groups of an IPv6 address. */
+    private static String name(List<?> entry) {
+        String name = String.valueOf(entry.get(1));
+        return entry.get(0).equals(IP_ADDRESS) ? Authority.canonical(name) : name;
     }
 
     /** Whether a certificate names a control node. Does not verify it. */

@@ -1,6 +1,7 @@
 package dev.troupe.cli.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.cli.chaos.PlannedFault.PodTarget;
 import dev.troupe.cli.chaos.client.Connection;
 import dev.troupe.cli.chaos.client.Connection.Reply;
@@ -41,7 +42,7 @@ record ClusterUnderChaos(List<String> nodes, List<String> controlNodes, List<URI
                 .orElseThrow(
                         () -> new IllegalStateException("no cluster in " + directory.root() + "; run troupe up first"));
         List<URI> servers = state.controlNodes().stream()
-                .map(node -> URI.create("https://" + node.address() + ':' + LocalCluster.API_PORT))
+                .map(node -> Authority.https(node.address(), LocalCluster.API_PORT))
                 .toList();
         return new ClusterUnderChaos(
                 names(state.nodes()), names(state.controlNodes()), servers, Credentials.read(directory.kubeconfig()));

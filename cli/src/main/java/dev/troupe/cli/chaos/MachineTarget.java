@@ -1,6 +1,7 @@
 package dev.troupe.cli.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
@@ -95,7 +96,7 @@ public final class MachineTarget extends ChaosTarget {
                 ? USUAL_PORT
                 : credentials.server().getPort();
         for (String address : control) {
-            URI server = URI.create("https://" + address + ':' + port);
+            URI server = Authority.https(address, port);
             try (Connection connection = new Connection(credentials, List.of(server), 0)) {
                 if (!servers.contains(server)
                         && connection.send("GET", "/version").isPresent()) {

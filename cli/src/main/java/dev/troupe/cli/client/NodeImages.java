@@ -1,6 +1,7 @@
 package dev.troupe.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.apiserver.node.NodeAddress;
@@ -40,8 +41,7 @@ public final class NodeImages implements AutoCloseable {
         JsonNode list = send(nodes.client.get("/api/v1/nodes"));
         for (JsonNode node : list.path("items")) {
             NodeAddress address = NodeAddress.of(NodeView.of(node));
-            nodes.addresses.put(
-                    node.at("/metadata/name").asText(), URI.create("https://" + address.host() + ':' + address.port()));
+            nodes.addresses.put(node.at("/metadata/name").asText(), Authority.https(address.host(), address.port()));
         }
         return nodes;
     }

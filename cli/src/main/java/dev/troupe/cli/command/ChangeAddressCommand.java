@@ -1,5 +1,8 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.api.Authority;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.cli.join.AddressChange;
 import dev.troupe.cli.join.ServerAddress;
@@ -52,7 +55,9 @@ public final class ChangeAddressCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         AddressChange change = new AddressChange(where.layout());
         String before = change.present();
-        String after = !address.isEmpty() ? address : HostAddress.isOwn(before) ? before : ofDefaultRoute();
+        String after = !address.isEmpty()
+                ? Authority.canonical(address)
+                : HostAddress.isOwn(before) ? before : ofDefaultRoute(before);
         if (after.equals(before) && servers.isEmpty()) {
             System.out.println("The node's address is " + before + " already.");
             return 0;
@@ -77,9 +82,9 @@ public final class ChangeAddressCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static String ofDefaultRoute() {
+    private static String ofDefaultRoute(String before) {
         try {
-            return HostAddress.ofDefaultRoute();
+            return HostAddress.ofDefaultRoute(IpFamily.of(IpAddress.parse(before)));
         } catch (IllegalArgumentException noRoute) {
             throw new IllegalArgumentException("name the new address: troupe change-address ADDRESS", noRoute);
         }

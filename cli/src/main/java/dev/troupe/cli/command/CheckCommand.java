@@ -3,6 +3,7 @@ package dev.troupe.cli.command;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.Config;
+import dev.troupe.api.Authority;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.hardening.AdminClient;
 import dev.troupe.cli.hardening.AnonymousClient;
@@ -78,8 +79,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private static AdminClient administrator(Path kubeconfig, Config settings) throws IOException {
-        URI server = URI.create(
-                "https://" + settings.getString("troupe.machine.address") + ':' + settings.getInt("troupe.api.port"));
+        URI server = Authority.https(settings.getString("troupe.machine.address"), settings.getInt("troupe.api.port"));
         return new AdminClient(Credentials.read(kubeconfig), server);
     }
 

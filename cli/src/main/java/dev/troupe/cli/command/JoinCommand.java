@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.api.IpFamily;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.cli.join.NodeJoiner;
 import dev.troupe.cli.join.NodeSettings;
@@ -83,7 +84,8 @@ public final class JoinCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(command).commandLine(), "Missing required option: '--token=TOKEN'");
         }
-        NodeSettings.Machine wanted = machine.machine(roles());
+        NodeSettings.Machine wanted =
+                machine.machine(roles(), ServerAddress.parse(server).family().orElse(IpFamily.V4));
         if (!certificateKey.isEmpty() || skipVerification) {
             throw new IllegalArgumentException(
                     "--certificate-key and --discovery-token-unsafe-skip-ca-verification are not supported: a control"

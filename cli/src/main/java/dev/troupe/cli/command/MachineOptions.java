@@ -2,6 +2,7 @@ package dev.troupe.cli.command;
 
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.admission.NodeLabels;
+import dev.troupe.api.IpFamily;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.preflight.Preflight;
@@ -116,13 +117,22 @@ public final class MachineOptions {
         return where.layout();
     }
 
-    /** @param actualRoles the node's roles, with all options considered */
     NodeSettings.Machine machine(List<String> actualRoles) {
+        return machine(actualRoles, IpFamily.V4);
+    }
+
+    /**
+     * @param actualRoles the node's roles, with all options considered
+     * @param preferred the family of its address, if none is given and the machine has both
+     */
+    NodeSettings.Machine machine(List<String> actualRoles, IpFamily preferred) {
         if (!Set.of(JoinRequest.CONTROL, JoinRequest.WORKER).containsAll(actualRoles)) {
             throw new IllegalArgumentException(
                     "--role " + String.join(",", actualRoles) + ": must be control or worker");
         }
-        String advertised = address.isEmpty() ? HostAddress.ofDefaultRoute() : address;
+        String advertised = address.isEmpty()
+                ? HostAddress.ofDefaultRoute(preferred, IpFamily.V4, IpFamily.V6)
+                : HostAddress.usable(address);
         MachineNetwork.requireMtu(advertised);
         List<String> allTaints = new ArrayList<>(taints);
         allTaints.forEach(NodeTaint::parse);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Authority;
 import dev.troupe.backup.BackupReport;
 import dev.troupe.cli.backup.BackupStatus;
 import dev.troupe.cli.client.ClusterSearch;
@@ -179,7 +180,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static URI server(NodeStatus node) {
-        return URI.create("https://" + node.address() + ':' + LocalCluster.API_PORT);
+        return Authority.https(node.address(), LocalCluster.API_PORT);
     }
 
     private static void printJson(Object status) throws IOException {
@@ -251,9 +252,7 @@ public final class StatusCommand implements Callable<Integer> {
                 ? NodeFile.settings(file)
                 : ConfigFactory.empty();
         List<URI> servers = node.hasPath(OWN_ADDRESS)
-                ? List.of(
-                        server,
-                        URI.create("https://" + node.getString(OWN_ADDRESS) + ':' + node.getInt("troupe.api.port")))
+                ? List.of(server, Authority.https(node.getString(OWN_ADDRESS), node.getInt("troupe.api.port")))
                 : List.of(server);
         NodeConditions conditions = NodeConditions.of(credentials, List.of(server));
         List<MachineParts> nodes = conditions.byName().keySet().stream()

@@ -1,6 +1,7 @@
 package dev.troupe.cli.hardening;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Authority;
 import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public record NodeUnderCheck(
 
     /** The address at which it serves the logs and streams of its pods. */
     URI agent() {
-        return URI.create("https://" + settings.getString("troupe.machine.address") + ':'
-                + settings.getInt("troupe.node-access.port"));
+        return Authority.https(
+                settings.getString("troupe.machine.address"), settings.getInt("troupe.node-access.port"));
     }
 }

@@ -5,7 +5,10 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.host.file.DurableFiles;
@@ -71,7 +74,7 @@ public final class AddressChange {
 
     /** Whether the cluster's endpoint is this node's own address, which other machines and kubeconfigs then have too. */
     public boolean isEndpoint() {
-        return config.getString("troupe.joining.endpoint").startsWith(present() + ':');
+        return config.getString("troupe.joining.endpoint").startsWith(Authority.bracketed(present()) + ':');
     }
 
     /**
@@ -98,9 +101,14 @@ public final class AddressChange {
     }
 
     private void check(String address) {
-        if (!HostAddress.isAddress(address)) {
-            throw new IllegalArgumentException("not an IPv4 address: " + address);
+        IpFamily family = IpFamily.of(IpAddress.parse(present()));
+        if (IpAddress.read(address)
+                .filter(given -> IpFamily.of(given) == family)
+                .isEmpty()) {
+            throw new IllegalArgumentException(
+                    "not an " + family.apiName() + " address: " + address + "; all nodes use this family between them");
         }
+        HostAddress.usable(address);
         if (!HostAddress.isOwn(address)) {
             throw new IllegalArgumentException(
                     "no network device of this machine has the address " + address + "; give it to the machine first");
@@ -172,10 +180,13 @@ public final class AddressChange {
     /** Keeps the administrator's lines and comments. What is in another form, or in an included file, is overridden at the end. */
     private String settings(String address, List<String> servers) throws IOException {
         String text = TextFile.read(layout.nodeConf())
-                .replaceAll('"' + Pattern.quote(present()) + "((?::\\d+)?)\"", '"' + address + "$1\"");
+                .replace('"' + present() + '"', '"' + address + '"')
+                .replaceAll(
+                        '"' + Pattern.quote(Authority.bracketed(present())) + "((?::\\d+)?)\"",
+                        '"' + Authority.bracketed(address) + "$1\"");
         Map<String, Object> wanted = new LinkedHashMap<>();
         wanted.put(ADDRESS, address);
-        wanted.put(HOSTNAME, address);
+        wanted.put(HOSTNAME, Authority.bracketed(address));
         wanted.put(
                 ADDRESSES,
                 config.getStringList(ADDRESSES).stream()

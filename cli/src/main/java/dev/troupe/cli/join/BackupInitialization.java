@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.Authority;
 import dev.troupe.backup.ClusterFiles;
 import dev.troupe.backup.Download;
 import dev.troupe.cli.backup.NodeRestoration;
@@ -133,7 +134,7 @@ public final class BackupInitialization {
                 ? "Workers connect again by themselves as soon as " + endpoint.host() + " leads to " + address + '.'
                 : "The cluster has no endpoint, so workers know only the addresses of the former control nodes. Unless "
                         + address + " is one of them, add this line to node.conf on each worker, and restart it:\n"
-                        + "  troupe.worker.servers = [\"" + address + ':'
-                        + options.machine().apiPort() + "\"]";
+                        + "  troupe.worker.servers = [\""
+                        + Authority.of(address, options.machine().apiPort()) + "\"]";
     }
 }

@@ -9,7 +9,9 @@ public final class JoinCommandLine {
 
     /** @param control whether for a control node */
     public static String text(ServerAddress server, BootstrapToken token, PublicKeyHash authority, boolean control) {
-        return "troupe join " + server + " --token " + token.text() + " --discovery-token-ca-cert-hash "
+        // A shell takes brackets for a pattern of file names.
+        String where = server.toString().startsWith("[") ? "'" + server + "'" : server.toString();
+        return "troupe join " + where + " --token " + token.text() + " --discovery-token-ca-cert-hash "
                 + authority.text() + (control ? " --control-plane" : "");
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.join.JoinRequest;
 import java.io.IOException;
@@ -11,9 +13,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +92,20 @@ public record ClusterState(
         }
     }
 
+    Underlay underlay() {
+        return Underlay.of(subnet, network);
+    }
+
+    /** The addresses at which the API is served. The nodes share its certificate, and one that misses an address in it replaces it. */
+    List<String> apiAddresses() {
+        Set<String> addresses = new LinkedHashSet<>(List.of(apiAddress()));
+        controlNodes().forEach(node -> addresses.addAll(underlay().addresses(node.number())));
+        for (IpNetwork services : IpRanges.parse(network.serviceCidr()).networks()) {
+            addresses.add(LocalNetworkBridge.addressIn(services.toString(), 1));
+        }
+        return List.copyOf(addresses);
+    }
+
     /** The nodes that serve the API. */
     public List<NodeState> controlNodes() {
         return nodes.stream().filter(node -> !node.worker()).toList();
@@ -97,7 +115,9 @@ public record ClusterState(
     public Optional<NodeState> databaseHost() {
         return database.equals(SHARED) || (database.equals("embedded") && nodes.size() > 1 && !replicated)
                 ? Optional.of(new NodeState(
-                        DATABASE_HOST, LocalNetworkBridge.nodeAddress(subnet, DATABASE_NUMBER), DATABASE_NUMBER))
+                        DATABASE_HOST,
+                        LocalNetworkBridge.nodeAddress(underlay().own(), DATABASE_NUMBER),
+                        DATABASE_NUMBER))
                 : Optional.empty();
     }
 
@@ -110,7 +130,9 @@ public record ClusterState(
 
     /** The API's address for clients: the only node's, or one that moves between the nodes. */
     String apiAddress() {
-        return nodes.size() == 1 ? nodes.getFirst().address() : LocalNetworkBridge.sharedAddress(subnet);
+        return nodes.size() == 1
+                ? nodes.getFirst().address()
+                : LocalNetworkBridge.sharedAddress(underlay().own());
     }
 
     NodeState node(String name) {

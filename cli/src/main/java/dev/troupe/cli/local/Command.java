@@ -1,6 +1,7 @@
 package dev.troupe.cli.local;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
@@ -18,7 +19,11 @@ final class Command {
 
     /** The values with this name, at any depth, in the output of {@code ip -j}; none if it fails. */
     static List<String> ip(String name, List<String> question) {
-        List<String> command = new ArrayList<>(List.of("ip", "-j", "-4"));
+        return ip(IpFamily.V4, name, question);
+    }
+
+    static List<String> ip(IpFamily family, String name, List<String> question) {
+        List<String> command = new ArrayList<>(List.of("ip", "-j", family == IpFamily.V4 ? "-4" : "-6"));
         command.addAll(question);
         Subprocess.Result result = attempt(command);
         return result.ok() && !result.output().isBlank()

@@ -1,8 +1,11 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpRanges;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.network.HostFamilies;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.pki.CertificateAuthority;
@@ -25,7 +28,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** A cluster on this machine: creates, finds, stops and removes it. */
 public final class LocalCluster {
@@ -235,11 +237,17 @@ public final class LocalCluster {
         String id = directory.id();
         String subnet = Subnets.choose(id);
         spec.network().check(subnet, spec.nodes());
+        HostFamilies.THIS.require(IpRanges.parse(spec.network().podCidr()));
+        HostFamilies.THIS.require(IpRanges.parse(spec.network().serviceCidr()));
         directory.create(directory.root());
         List<NodeState> nodes = new ArrayList<>();
         for (int number = 1; number <= spec.nodes(); number++) {
             boolean worker = number > spec.controlNodes();
-            nodes.add(new NodeState("node-" + number, LocalNetworkBridge.nodeAddress(subnet, number), number, worker));
+            nodes.add(new NodeState(
+                    "node-" + number,
+                    Underlay.of(subnet, spec.network()).addresses(number).getFirst(),
+                    number,
+                    worker));
         }
         ClusterState cluster = new ClusterState(
                 id,
@@ -255,16 +263,11 @@ public final class LocalCluster {
     }
 
     private Pki writeCredentials(ClusterState cluster) {
-        List<String> addresses = Stream.concat(
-                        Stream.of(cluster.apiAddress()),
-                        cluster.controlNodes().stream().map(NodeState::address))
-                .distinct()
-                .toList();
         List<String> names =
                 cluster.controlNodes().stream().map(NodeState::name).toList();
         try {
             ClusterDirectory.close(directory.pki());
-            Pki pki = Pki.open(directory.pki(), addresses, names, Instant.now());
+            Pki pki = Pki.open(directory.pki(), cluster.apiAddresses(), names, Instant.now());
             Kubeconfig.write(directory.kubeconfig(), "troupe", server(cluster), pki);
             return pki;
         } catch (IOException e) {
@@ -288,7 +291,7 @@ public final class LocalCluster {
 
     /** The URL of the API. */
     public static String server(ClusterState cluster) {
-        return "https://" + cluster.apiAddress() + ":" + API_PORT;
+        return Authority.https(cluster.apiAddress(), API_PORT).toString();
     }
 
     /** Stops every process of the cluster; its state stays. */

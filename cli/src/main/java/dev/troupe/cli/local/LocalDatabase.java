@@ -124,7 +124,7 @@ public final class LocalDatabase {
         RemoteAccess exposure = new RemoteAccess(
                 host.address(),
                 PORT,
-                cluster.subnet(),
+                cluster.underlay().own(),
                 certificate(),
                 key(),
                 directory.pki().resolve("ca.crt"),

@@ -38,7 +38,8 @@ public final class LocalFork {
         List<NodeState> states = new ArrayList<>();
         for (Node node : nodes) {
             int number = states.size() + 1;
-            String address = LocalNetworkBridge.nodeAddress(subnet, number);
+            String address =
+                    LocalNetworkBridge.nodeAddress(Underlay.of(subnet, network).own(), number);
             states.add(new NodeState(node.name(), address, number, node.worker(), node.original()));
         }
         ClusterState cluster = new ClusterState(

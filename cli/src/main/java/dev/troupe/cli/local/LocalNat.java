@@ -1,5 +1,6 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.api.IpNetwork;
 import dev.troupe.service.adapter.OtherFirewalls;
 import dev.troupe.service.plan.FirewallExceptions;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.stream.Collectors;
  * The route from the underlay to the outside: one masquerade rule in Troupe's own table, exceptions in other firewalls,
  * and forwarding. Others cannot use it: a machine that forwarded nothing before does not become a router for its
  * neighbours. {@link #remove} restores the previous state.
+ *
+ * <p>IPv6 leaves only a host that forwards it already: with forwarding, a laptop would ignore its router's advertisements.
  */
 final class LocalNat {
     private final ClusterState cluster;
@@ -44,16 +47,23 @@ final class LocalNat {
                 iifname { %2$s } drop
               }
             """.formatted(LocalNetworkBridge.PREFIX, outside);
+        return cluster.underlay().subnets().stream()
+                .map(subnet ->
+                        subnet.base().isV4() ? masquerading("ip", subnet, guard) : masquerading("ip6", subnet, ""))
+                .collect(Collectors.joining());
+    }
+
+    private String masquerading(String family, IpNetwork subnet, String guard) {
         return """
-            table ip %1$s
-            delete table ip %1$s
-            table ip %1$s {
-              chain postrouting {
-                type nat hook postrouting priority srcnat; policy accept;
-                ip saddr %2$s oifname != "%3$s" masquerade
-              }
-            %4$s}
-            """.formatted(table(), cluster.subnet(), networkBridge.bridge(), guard);
+                table %5$s %1$s
+                delete table %5$s %1$s
+                table %5$s %1$s {
+                    chain postrouting {
+                        type nat hook postrouting priority srcnat; policy accept;
+                        %5$s saddr %2$s oifname != "%3$s" masquerade
+                    }
+                %4$s}
+                """.formatted(table(), subnet, networkBridge.bridge(), guard, family);
     }
 
     /** Returns what still blocks packets, a sentence each. */
@@ -67,6 +77,9 @@ final class LocalNat {
     void remove() {
         OtherFirewalls.close(FirewallExceptions.from(networkBridge.bridge()));
         Command.attempt(List.of("nft", "delete", "table", "ip", table()));
+        if (cluster.underlay().subnets().size() > 1) {
+            Command.attempt(List.of("nft", "delete", "table", "ip6", table()));
+        }
         Forwarding.restore(cluster.id());
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import java.nio.file.Files;
@@ -76,8 +77,15 @@ final class LocalNetworkBridge {
         return addressIn(subnet, FIRST_NODE_PART + number);
     }
 
-    private static String addressIn(String subnet, int last) {
-        return IpNetwork.parseV4(subnet).address(last).toString();
+    static String addressIn(String subnet, int last) {
+        IpAddress base = IpNetwork.parse(subnet).base();
+        return new IpAddress(base.isV4(), base.high(), base.low() + last).toString();
+    }
+
+    /** Without the search for duplicates, during which an IPv6 address cannot be used. */
+    private static String adding(String address, IpNetwork subnet, String device) {
+        return "addr add " + address + '/' + subnet.prefixLength() + " dev " + device
+                + (subnet.base().isV4() ? "" : " nodad");
     }
 
     /** The commands that create the bridge, for its namespace. */
@@ -90,10 +98,13 @@ final class LocalNetworkBridge {
 
     /** The commands that connect the host, after the bridge's namespace exists. */
     List<String> hostCommands() {
-        return List.of(
-                "link add name " + bridge() + " type veth peer name " + HOST_END + " netns " + bridge(),
-                "addr add " + hostAddress(cluster.subnet()) + "/24 dev " + bridge(),
-                "link set " + bridge() + " up");
+        List<String> commands = new ArrayList<>();
+        commands.add("link add name " + bridge() + " type veth peer name " + HOST_END + " netns " + bridge());
+        for (IpNetwork subnet : cluster.underlay().subnets()) {
+            commands.add(adding(hostAddress(subnet.toString()), subnet, bridge()));
+        }
+        commands.add("link set " + bridge() + " up");
+        return commands;
     }
 
     /** The commands that connect a node, after its namespace exists. */
@@ -105,10 +116,12 @@ final class LocalNetworkBridge {
 
     /** The commands inside the node's namespace. */
     List<String> insideCommands(NodeState node) {
-        List<String> commands = new ArrayList<>(
-                List.of("addr add " + node.address() + "/24 dev eth0", "link set eth0 up", "link set lo up"));
+        List<IpNetwork> subnets = cluster.underlay().subnets();
+        List<String> commands = new ArrayList<>();
+        subnets.forEach(subnet -> commands.add(adding(nodeAddress(subnet.toString(), node.number()), subnet, "eth0")));
+        commands.addAll(List.of("link set eth0 up", "link set lo up"));
         if (!cluster.isolated()) {
-            commands.add("route add default via " + hostAddress(cluster.subnet()));
+            subnets.forEach(subnet -> commands.add("route add default via " + hostAddress(subnet.toString())));
         }
         return commands;
     }

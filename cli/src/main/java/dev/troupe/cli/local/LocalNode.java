@@ -1,5 +1,7 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Subprocess;
@@ -134,7 +136,10 @@ public final class LocalNode {
 
     /** Whether one of its devices has the address. */
     public boolean holds(String address) {
-        return Command.ip("local", List.of("-n", bridge.namespace(node), "addr", "show"))
+        return Command.ip(
+                        IpFamily.of(IpAddress.parse(address)),
+                        "local",
+                        List.of("-n", bridge.namespace(node), "addr", "show"))
                 .contains(address);
     }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.cli.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.apiserver.node.NodeAddress;
@@ -151,7 +152,7 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
     }
 
     private static URI uri(String host, int port) {
-        return URI.create("https://" + host + ':' + port);
+        return Authority.https(host, port);
     }
 
     @Override

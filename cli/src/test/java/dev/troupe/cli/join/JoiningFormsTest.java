@@ -50,9 +50,12 @@ class JoiningFormsTest {
 
     @Test
     void readsAddressesOfServers() {
+        assertThat(ServerAddress.parse("[FD00:0::81]:7443")).hasToString("[fd00::81]:7443");
+        assertThat(ServerAddress.parse("[fd00::81]")).hasToString("[fd00::81]:6443");
+        assertThat(ServerAddress.parse("fd00::81")).isEqualTo(new ServerAddress("fd00::81", 6443));
         assertThat(ServerAddress.parse("k01")).isEqualTo(new ServerAddress("k01", 6443));
         assertThat(ServerAddress.parse("192.0.2.1:7443")).hasToString("192.0.2.1:7443");
-        for (String text : List.of("", ":6443", "k01:0", "k01:x", "k01:70000", "https://k01:6443", "::1")) {
+        for (String text : List.of("", ":6443", "k01:0", "k01:x", "k01:70000", "https://k01:6443", "[::1")) {
             assertThatIllegalArgumentException().as(text).isThrownBy(() -> ServerAddress.parse(text));
         }
     }

@@ -1,11 +1,13 @@
 package dev.troupe.cluster.join;
 
+import dev.troupe.api.Authority;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Names and addresses that no worker's certificate may contain: with it, the worker could impersonate the API or a
@@ -23,15 +25,15 @@ record ReservedNames(Set<String> api, IpNetwork services, boolean onLoopback) {
     private static final List<String> DOMAINS = List.of("svc", "cluster.local", "localhost");
 
     ReservedNames {
-        api = Set.copyOf(api);
+        api = api.stream().map(Authority::canonical).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Why no worker's certificate may contain this name or IPv4 address; empty if it may. */
+    /** Why no worker's certificate may contain this name or address; empty if it may. */
     Optional<String> refusal(String text) {
         String name = text.toLowerCase(Locale.ROOT);
-        Optional<IpAddress> literal = IpAddress.readV4(name);
+        Optional<IpAddress> literal = IpAddress.read(name);
         if (literal.isPresent()) {
-            return ofAddress(name, literal.get());
+            return ofAddress(literal.get().toString(), literal.get());
         }
         if (ROOTS.stream().anyMatch(root -> name.equals(root) || name.startsWith(root + '.'))
                 || DOMAINS.stream().anyMatch(domain -> name.equals(domain) || name.endsWith('.' + domain))) {

@@ -107,7 +107,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     /**
      * Offers this node as soon as the API serves, and withdraws it before the node leaves.
      *
-     * @param address an IPv4 address on the nodes' own network; empty for none
+     * @param address an address on the nodes' own network; empty for none
      * @param own this node's own address there
      * @param reachability says which members cannot take the address
      * @param drain closes the connections to the address after the responses to their requests in progress

@@ -1,5 +1,6 @@
 package dev.troupe.cluster.membership;
 
+import dev.troupe.api.Authority;
 import dev.troupe.authentication.ClientCertificates;
 import dev.troupe.pki.Authorities;
 import dev.troupe.pki.AuthorityFile;
@@ -47,7 +48,7 @@ public final class NodeTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        SSLEngine engine = context.get().createSSLEngine(hostname, port);
+        SSLEngine engine = context.get().createSSLEngine(Authority.bare(hostname), port);
         engine.setEnabledProtocols(PROTOCOLS);
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(true);
@@ -56,7 +57,7 @@ public final class NodeTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createClientSSLEngine(String hostname, int port) {
-        SSLEngine engine = context.get().createSSLEngine(hostname, port);
+        SSLEngine engine = context.get().createSSLEngine(Authority.bare(hostname), port);
         engine.setEnabledProtocols(PROTOCOLS);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();

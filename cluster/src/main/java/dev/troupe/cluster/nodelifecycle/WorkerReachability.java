@@ -49,7 +49,7 @@ final class WorkerReachability {
         return feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
                 .map(found -> found.asNode().status())
                 .filter(status -> status.kubeletPort() > 0 && status.kubeletPort() <= Character.MAX_VALUE)
-                .flatMap(status -> IpAddress.readV4(status.internalIP())
+                .flatMap(status -> IpAddress.read(status.internalIP())
                         .map(address -> new InetSocketAddress(address.toInetAddress(), status.kubeletPort())));
     }
 

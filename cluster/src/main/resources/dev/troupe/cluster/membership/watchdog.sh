@@ -118,8 +118,10 @@ if [ -n "$follows" ]; then jvm=$follows; else start "$@"; fi
 # Removes the shared address from its network device.
 withdraw() {
   local device
-  device=$(ip -o -4 addr show to "$address/32" | awk 'NR == 1 { print $2 }')
-  [ -z "$device" ] || ip addr del "$address/32" dev "$device" 2>/dev/null
+  local single=$address/32
+  case $address in *:*) single=$address/128 ;; esac
+  device=$(ip -o addr show to "$single" | awk 'NR == 1 { print $2 }')
+  [ -z "$device" ] || ip addr del "$single" dev "$device" 2>/dev/null
 }
 
 while :; do

@@ -27,6 +27,11 @@ public record Backend(String host, int port, Protocol protocol) {
 
     /** {@code host:port}, as in URLs. */
     public String authority() {
-        return (host.indexOf(':') < 0 ? host : '[' + host + ']') + ':' + port;
+        return urlHost() + ':' + port;
+    }
+
+    /** An IPv6 address in brackets, without which Vert.x refuses it as the host of a request. */
+    String urlHost() {
+        return host.indexOf(':') < 0 ? host : '[' + host + ']';
     }
 }

@@ -74,7 +74,7 @@ final class ProxyExchange {
         next = (next + 1) % passage.backends().size();
         attempt++;
         RequestOptions options = new RequestOptions()
-                .setHost(backend.host())
+                .setHost(backend.urlHost())
                 .setPort(backend.port())
                 .setSsl(backend.protocol() == Backend.Protocol.HTTPS)
                 .setMethod(passage.method())

@@ -20,17 +20,20 @@ final class LinkRules {
     static final String PREPARE = REMOVE + """
             table inet troupe_chaos {
               set peers { type ipv4_addr; flags timeout; }
-              set unplugged { type ifname; flags timeout; }
+              set peers6 { type ipv6_addr; flags timeout; }
+                set unplugged { type ifname; flags timeout; }
               chain arriving {
                 type filter hook prerouting priority -350; policy accept;
                 tcp dport 22 accept
                 ip saddr @peers drop
+                    ip6 saddr @peers6 meta l4proto != ipv6-icmp drop
                 iifname @unplugged meta l4proto != ipv6-icmp drop
               }
               chain leaving {
                 type filter hook postrouting priority 350; policy accept;
                 tcp sport 22 accept
                 ip daddr @peers drop
+                    ip6 daddr @peers6 meta l4proto != ipv6-icmp drop
                 oifname @unplugged meta l4proto != ipv6-icmp drop
               }
             }
@@ -40,7 +43,12 @@ final class LinkRules {
 
     /** Drops all packets from and to these addresses. */
     static String cut(List<IpAddress> peers, long millis) {
-        return add("peers", peers.stream().map(IpAddress::toString), millis);
+        return peers.stream()
+                .collect(Collectors.groupingBy(peer -> peer.isV4() ? "peers" : "peers6"))
+                .entrySet()
+                .stream()
+                .map(set -> add(set.getKey(), set.getValue().stream().map(IpAddress::toString), millis))
+                .collect(Collectors.joining());
     }
 
     /** Drops all packets on a device. */

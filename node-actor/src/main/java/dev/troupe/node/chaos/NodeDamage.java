@@ -157,10 +157,10 @@ public final class NodeDamage {
 
     private List<IpAddress> peers(NodeFault fault) {
         List<IpAddress> peers = fault.targets().stream()
-                .map(text -> IpAddress.readV4(text)
-                        .filter(peer ->
-                                !text.equals(address) && !peer.toInetAddress().isLoopbackAddress())
-                        .orElseThrow(() -> ApiException.badRequest(text + " is no IPv4 address of another machine")))
+                .map(text -> IpAddress.read(text)
+                        .filter(peer -> !peer.toString().equals(address)
+                                && !peer.toInetAddress().isLoopbackAddress())
+                        .orElseThrow(() -> ApiException.badRequest(text + " is no IP address of another machine")))
                 .toList();
         if (peers.isEmpty()) {
             throw ApiException.badRequest("there is no link to cut");

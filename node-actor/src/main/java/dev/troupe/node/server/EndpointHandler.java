@@ -36,7 +36,8 @@ final class EndpointHandler {
     /** How long a request waits for changes that its sender has seen; afterwards it continues with the known state. */
     private static final int NEWS_MILLIS = 3_000;
 
-    private static final Pattern ADDRESS = Pattern.compile("address=(\\d{1,3}(?:\\.\\d{1,3}){3}:\\d{1,5})");
+    private static final Pattern ADDRESS =
+            Pattern.compile("address=((?:\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[0-9a-f:]{2,39}]):\\d{1,5})");
     private static final Pattern REVISION = Pattern.compile("revision=(\\d{1,18})");
 
     private final KubeletAuth auth;

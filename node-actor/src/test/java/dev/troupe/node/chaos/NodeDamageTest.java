@@ -53,7 +53,7 @@ class NodeDamageTest {
 
         for (String peer : List.of("127.0.0.1", "m2", "")) {
             assertThatThrownBy(() -> damage.begin(new NodeFault(Kind.CUT_LINKS, 0, List.of(peer))))
-                    .hasMessageContaining("is no IPv4 address of another machine");
+                    .hasMessageContaining("is no IP address of another machine");
         }
     }
 

@@ -280,10 +280,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
         String last = Files.exists(file) ? Files.readString(file).strip() : "";
         int wanted = last.matches("\\d+") ? Integer.parseInt(last) : 0;
         int port;
-        try (ServerSocket probe = new ServerSocket(wanted, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket probe = new ServerSocket(wanted, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             port = probe.getLocalPort();
         } catch (IOException taken) {
-            try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
                 port = probe.getLocalPort();
             }
         }

@@ -125,7 +125,7 @@ final class MajorUpgrade {
     /** Starts a server at a port that no client knows, with options that all versions have. */
     private Connection start(Path home, Path folder, String password, String more) throws IOException, SQLException {
         int port;
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             port = probe.getLocalPort();
         }
         PostmasterFile.deleteIfOfAnotherProcess(folder);

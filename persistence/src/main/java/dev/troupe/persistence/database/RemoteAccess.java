@@ -1,5 +1,6 @@
 package dev.troupe.persistence.database;
 
+import dev.troupe.api.Authority;
 import java.nio.file.Path;
 
 /**
@@ -18,6 +19,7 @@ public record RemoteAccess(
 
     /** The URL for connections of nodes. */
     String jdbcUrl() {
-        return "jdbc:postgresql://" + address + ":" + port + "/postgres?sslmode=verify-full&sslrootcert=" + authority;
+        return "jdbc:postgresql://" + Authority.of(address, port) + "/postgres?sslmode=verify-full&sslrootcert="
+                + authority;
     }
 }

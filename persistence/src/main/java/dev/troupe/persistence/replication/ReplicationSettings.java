@@ -1,6 +1,7 @@
 package dev.troupe.persistence.replication;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Authority;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -36,7 +37,7 @@ public record ReplicationSettings(
         String certificates = text(root, "troupe.cluster.tls.directory");
         return new ReplicationSettings(
                 text(root, "troupe.machine.name"),
-                text(root, "troupe.machine.address"),
+                Authority.canonical(text(root, "troupe.machine.address")),
                 config.getInt("port"),
                 directory.toAbsolutePath(),
                 certificates.isEmpty() ? directory : Path.of(certificates),
@@ -52,6 +53,6 @@ public record ReplicationSettings(
 
     /** {@code host:port} of this node's log. */
     public String address() {
-        return host + ':' + port;
+        return Authority.of(host, port);
     }
 }

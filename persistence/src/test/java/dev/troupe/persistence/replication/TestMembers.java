@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Authority;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.persistence.replication.state.LogCommand;
@@ -45,25 +46,30 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 /** Control nodes' journals in this JVM, each with its own embedded database, and with real entities. */
 final class TestMembers implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
-    static final String HOST = "127.0.0.1";
 
+    private final String host;
     private final Path root = TestDatabase.directory();
     private final CertificateAuthority authority = CertificateAuthority.create("ca", Instant.now());
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private final Map<String, TestNode> running = new ConcurrentHashMap<>();
 
     TestMembers() throws IOException {
+        this("127.0.0.1");
+    }
+
+    TestMembers(String host) throws IOException {
+        this.host = host;
         authority.self().write(root.resolve("ca.crt"), root.resolve("ca.key"));
     }
 
     /** The first node has no members to join. Others keep next to nothing of the log for a member that is away. */
     Config config(String name) {
-        List<String> join = name.equals("a") ? List.of() : List.of(HOST + ':' + port("a"));
+        List<String> join = name.equals("a") ? List.of() : List.of(Authority.of(host, port("a")));
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "troupe.machine.name",
                 name,
                 "troupe.machine.address",
-                HOST,
+                host,
                 "troupe.cluster.tls.directory",
                 certificates(name).toString(),
                 "troupe.timeout-scale",
@@ -104,7 +110,7 @@ final class TestMembers implements AutoCloseable {
     /** Gives a node a new certificate. */
     void certify(String name, NodeIdentity.Role role, Instant at) throws IOException {
         Files.deleteIfExists(certificates(name).resolve("node.crt"));
-        NodeIdentity.open(certificates(name), authority, name, List.of(HOST), role, at);
+        NodeIdentity.open(certificates(name), authority, name, List.of(host), role, at);
     }
 
     /** The cipher suite that a member chooses for a client with the JDK's preferences. */
@@ -112,7 +118,7 @@ final class TestMembers implements AutoCloseable {
         SSLContext context = SSLContext.getInstance("TLS");
         TrustManager trust = new AuthorityTrust(new AuthorityFile(certificates(name)), InstantSource.system());
         context.init(null, new TrustManager[] {trust}, null);
-        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, port(name))) {
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(host, port(name))) {
             return socket.getSession().getCipherSuite();
         }
     }

@@ -1,6 +1,7 @@
 package dev.troupe.server.settings;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.Authority;
 import java.nio.file.Path;
 
 /**
@@ -31,7 +32,7 @@ public record NodeConfig(
         Config config = root.getConfig("troupe.machine");
         return new NodeConfig(
                 config.getString("name"),
-                config.getString("address"),
+                Authority.canonical(config.getString("address")),
                 Path.of(config.getString("data")),
                 Path.of(config.getString("pki")),
                 run(root, Path.of(config.getString("data"))),

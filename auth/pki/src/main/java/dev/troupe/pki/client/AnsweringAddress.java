@@ -1,7 +1,6 @@
 package dev.troupe.pki.client;
 
 import java.io.IOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -20,11 +19,8 @@ public final class AnsweringAddress {
     /** The address that accepts a connection first. Empty if there is no choice, or none does: the request then fails with the cause. */
     public static Optional<InetAddress> of(String host, int port) {
         try {
-            return of(
-                    Stream.of(InetAddress.getAllByName(host))
-                            .filter(Inet4Address.class::isInstance)
-                            .toList(),
-                    port);
+            return of(Stream.of(InetAddress.getAllByName(host)).toList(), port);
+
         } catch (UnknownHostException unknown) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package dev.troupe.pki.client;
 
+import dev.troupe.api.Authority;
+import dev.troupe.api.IpAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -71,7 +73,7 @@ public final class RestClient implements AutoCloseable {
                 SSLParameters parameters = new SSLParameters();
                 parameters.setServerNames(List.of(new SNIHostName(name))); // the certificate is checked against it
                 http.sslParameters(parameters);
-                server = URI.create(server.getScheme() + "://" + address.getHostAddress() + ':' + port);
+                server = URI.create(server.getScheme() + "://" + Authority.of(IpAddress.of(address), port));
             });
             return this;
         }

@@ -1,20 +1,34 @@
 package dev.troupe.host.network;
 
+import dev.troupe.api.Authority;
+import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** This machine's host name, and its address for others. */
 public final class HostAddress {
-    /** An address of the documentation range: nobody uses it, and nothing is sent there. */
-    private static final InetSocketAddress OUTSIDE = new InetSocketAddress("192.0.2.1", 9);
+    private static final Logger LOG = LoggerFactory.getLogger(HostAddress.class);
+
+    /** Addresses of the documentation ranges: nobody uses them, and nothing is sent there. */
+    private static final Map<IpFamily, String> OUTSIDE = Map.of(IpFamily.V4, "192.0.2.1", IpFamily.V6, "2001:db8::1");
+
+    private static final int DISCARD_PORT = 9;
 
     private HostAddress() {}
 
@@ -29,35 +43,95 @@ public final class HostAddress {
         }
     }
 
-    /** Whether this is an IPv4 address, not a name. */
+    /** Whether this is an IP address, not a name. */
     public static boolean isAddress(String host) {
-        return IpAddress.readV4(host).isPresent();
+        return IpAddress.read(host).isPresent();
+    }
+
+    /** Whether a node can have this address. A link-local IPv6 address is useless without the name of a device. */
+    public static boolean isUsable(IpAddress address) {
+        InetAddress inet = address.toInetAddress();
+        return !inet.isAnyLocalAddress()
+                && !inet.isMulticastAddress()
+                && (address.isV4() || !inet.isLinkLocalAddress());
     }
 
     /**
-     * The source address of packets on the default route.
+     * A node's address in its canonical notation.
+     *
+     * @throws IllegalArgumentException if a node cannot have it
+     */
+    public static String usable(String text) {
+        return IpAddress.read(Authority.bare(text))
+                .filter(HostAddress::isUsable)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("not an IP address at which others can reach a node: " + text))
+                .toString();
+    }
+
+    /**
+     * The source address of packets on the default route of the first of these families that has one.
      *
      * @throws IllegalArgumentException if there is no such route
      */
-    public static String ofDefaultRoute() {
+    public static String ofDefaultRoute(IpFamily... families) {
+        return Stream.of(families)
+                .flatMap(family -> source(family).stream())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(noRoute()))
+                .toString();
+    }
+
+    /** The address of a family's default route; not a temporary one, which the kernel prefers and soon replaces. */
+    public static Optional<IpAddress> source(IpFamily family) {
         try (DatagramSocket socket = new DatagramSocket()) {
             // Connecting a datagram socket only looks up the route.
-            socket.connect(OUTSIDE);
+            socket.connect(new InetSocketAddress(OUTSIDE.get(family), DISCARD_PORT));
             InetAddress local = socket.getLocalAddress();
-            if (!local.isAnyLocalAddress() && !local.isLoopbackAddress()) {
-                return local.getHostAddress();
+            IpAddress address = IpAddress.of(local);
+            if (local.isLoopbackAddress() || !isUsable(address)) {
+                return Optional.empty();
             }
-        } catch (IOException | UncheckedIOException e) {
-            throw new IllegalArgumentException(noRoute(), e);
+            return address.isV4() || !Ipv6Addresses.read().isTemporary(address)
+                    ? Optional.of(address)
+                    : onDeviceOf(local, family);
+        } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
+            LOG.debug("no default route for {}: {}", family.apiName(), Failures.text(e));
+            return Optional.empty();
         }
-        throw new IllegalArgumentException(noRoute());
+    }
+
+    /** The lasting address of the other family on the device that has this address. */
+    public static Optional<String> beside(String address) {
+        InetAddress own = InetAddress.ofLiteral(address);
+        try {
+            return onDeviceOf(own, IpAddress.of(own).isV4() ? IpFamily.V6 : IpFamily.V4)
+                    .map(IpAddress::toString);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read this machine's network devices", e);
+        }
+    }
+
+    /** Prefers an address with a network: those that are announced for others have none. */
+    private static Optional<IpAddress> onDeviceOf(InetAddress own, IpFamily family) throws IOException {
+        NetworkInterface device = NetworkInterface.getByInetAddress(own);
+        if (device == null || device.isLoopback()) {
+            return Optional.empty();
+        }
+        Ipv6Addresses flags = Ipv6Addresses.read();
+        return device.getInterfaceAddresses().stream()
+                .sorted(Comparator.comparing((InterfaceAddress each) -> each.getNetworkPrefixLength() == family.bits())
+                        .thenComparing(each -> IpAddress.of(each.getAddress())))
+                .map(each -> IpAddress.of(each.getAddress()))
+                .filter(each -> IpFamily.of(each) == family && isUsable(each) && !flags.isTemporary(each))
+                .findFirst();
     }
 
     private static String noRoute() {
         return "this machine has no default route; set its address with --apiserver-advertise-address";
     }
 
-    /** Whether a network device of this machine has this IPv4 address. */
+    /** Whether a network device of this machine has this address. */
     public static boolean isOwn(String address) {
         InetAddress parsed = InetAddress.ofLiteral(address);
         try {

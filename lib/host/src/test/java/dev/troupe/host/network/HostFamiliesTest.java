@@ -1,0 +1,88 @@
+package dev.troupe.host.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpRanges;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostFamiliesTest {
+    private static final String HEAD =
+            "Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT\n";
+    private static final String V4_LINK = "docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0\n";
+    private static final String V4_DEFAULT = "eth0\t00000000\t0100000A\t0003\t0\t0\t0\t00000000\t0\t0\t0\n";
+    private static final String V6_ALWAYS =
+            route("fe80", "40", "eth0") + route("ff00", "08", "eth0") + route("0000", "00", "lo");
+
+    @TempDir
+    private Path proc;
+
+    private static String route(String start, String prefix, String device) {
+        String none = "0".repeat(32);
+        return start + none.substring(4) + ' ' + prefix + ' ' + none + " 00 " + none
+                + " 00000100 00000001 00000000 00000001     " + device + '\n';
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = proc.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, text);
+    }
+
+    private boolean hasOnlyIpv6(String v4, String v6) throws IOException {
+        write("net/route", HEAD + v4);
+        write("net/ipv6_route", V6_ALWAYS + v6);
+        return new HostFamilies(proc).hasOnlyIpv6();
+    }
+
+    @Test
+    void namesWhyIpv6IsMissing() throws IOException {
+        HostFamilies host = new HostFamilies(proc);
+        IpRanges both = IpRanges.parse("10.17.0.0/16,fd17::/56");
+
+        host.require(IpRanges.parse("10.17.0.0/16"));
+        assertThatThrownBy(() -> host.require(both)).hasMessageContainingAll("fd17::/56", "ipv6.disable=1");
+        write("sys/net/ipv6/conf/all/disable_ipv6", "0\n");
+        write("sys/net/ipv6/conf/default/disable_ipv6", "1\n");
+        assertThatThrownBy(() -> host.require(both)).hasMessageEndingWith("net.ipv6.conf.default.disable_ipv6=0");
+        write("sys/net/ipv6/conf/default/disable_ipv6", "0\n");
+        host.require(both);
+    }
+
+    @Test
+    void theRoutesShowAMachineWithIpv6Alone() throws IOException {
+        String link = route("fd00", "40", "eth0");
+        String outside = route("0000", "00", "eth0");
+
+        assertThat(new HostFamilies(proc).hasOnlyIpv6()).as("not Linux").isFalse();
+        assertThat(hasOnlyIpv6("", "")).as("no network").isFalse();
+        assertThat(hasOnlyIpv6("", link)).isTrue();
+        assertThat(hasOnlyIpv6(V4_LINK, link)).isFalse();
+        assertThat(hasOnlyIpv6(V4_LINK, link + outside)).isTrue();
+        assertThat(hasOnlyIpv6(V4_DEFAULT, link + outside)).isFalse();
+    }
+
+    @Test
+    void knowsTemporaryAddresses() {
+        Ipv6Addresses addresses = new Ipv6Addresses(List.of(
+                "fd000000000000000000000000000001 02 40 00 80     eth0",
+                "fd000000000000000000000000000002 02 40 00 01     eth0"));
+
+        assertThat(addresses.isTemporary(IpAddress.parse("fd00::1"))).isFalse();
+        assertThat(addresses.isTemporary(IpAddress.parse("fd00::2"))).isTrue();
+    }
+
+    @Test
+    void aNodesAddressIsCanonicalAndReachable() {
+        assertThat(HostAddress.usable("[FD00:0::81]")).isEqualTo("fd00::81");
+        for (String address : List.of("::", "0.0.0.0", "fe80::1", "fe80::1%eth0", "ff02::1", "k01")) {
+            assertThatThrownBy(() -> HostAddress.usable(address)).hasMessageEndingWith("reach a node: " + address);
+        }
+    }
+}
