@@ -119,7 +119,7 @@ public final class AdmissionChain implements ObjectClient {
         }
         steps.addAll(List.of(
                 new NamespaceLifecycle(entities, feed, kinds),
-                new ServiceCidrAdmission(feed),
+                new ServiceCidrAdmission(),
                 new ClusterNetworkAdmission(feed, written),
                 new ServiceAccountAdmission(entities, feed, written),
                 new PriorityClasses(feed),

@@ -33,6 +33,7 @@ import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.scheduler.TaintEviction;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.allocator.ServiceAllocationRepairer;
+import dev.troupe.service.allocator.ServiceCidrController;
 import dev.troupe.service.endpoints.EndpointsController;
 import dev.troupe.service.ingress.IngressStatusController;
 import dev.troupe.service.loadbalancer.LoadBalancerIpController;
@@ -141,6 +142,7 @@ final class ClusterSingletons {
         started.once("service-ip-repair-controller", ServiceAllocationRepairer.create(ranges.nodePorts(), parts));
         started.once("load-balancer-controller", LoadBalancerIpController.create(ranges.reserved(), parts));
         // No checks in /readyz: they would fail while the oldest node still runs a version without these.
+        started.spawn("service-cidrs", ServiceCidrController.create(ranges.clusterIps(parts::feed), parts));
         started.spawn("resource-claims", ResourceClaimController.create(parts));
         started.spawn("device-taint-eviction", DeviceTaintEviction.create(parts));
         if (config.getBoolean(Rebalancer.ENABLED)) {

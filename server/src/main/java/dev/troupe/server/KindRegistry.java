@@ -13,6 +13,7 @@ import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.plan.Allocator;
 import dev.troupe.resource.plan.ResourceStrategy;
 import dev.troupe.resource.rbac.CertificateRequestStrategy;
+import dev.troupe.service.allocator.ServiceRanges;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -31,11 +32,13 @@ final class KindRegistry {
      * The strategies by resource. Kinds without one are passive.
      *
      * @param allocator allocates cluster IPs and node ports
+     * @param ranges those of cluster IPs
      * @param roles who may grant which roles
      */
-    static Map<String, ResourceStrategy> strategies(Allocator.Source allocator, RbacIndex roles) {
+    static Map<String, ResourceStrategy> strategies(Allocator.Source allocator, ServiceRanges ranges, RbacIndex roles) {
         CertificateRequestStrategy.RequestCheck requestCheck = CertificateRequest::flaw;
-        return byResource(Code::strategy, new KindParts<>(ResourceStrategy.class, allocator, roles, requestCheck));
+        return byResource(
+                Code::strategy, new KindParts<>(ResourceStrategy.class, allocator, ranges, roles, requestCheck));
     }
 
     /**

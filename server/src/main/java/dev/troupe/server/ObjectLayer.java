@@ -102,7 +102,8 @@ record ObjectLayer(
         ObjectSharding entities = ObjectSharding.start(
                 system,
                 kinds,
-                KindRegistry.strategies(() -> ranges.allocator(context::join), access.roles()),
+                KindRegistry.strategies(
+                        () -> ranges.allocator(context::join), ranges.clusterIps(() -> feed), access.roles()),
                 controllersOf(system, kinds, metrics, adapters),
                 context::join,
                 persistence.journal(),

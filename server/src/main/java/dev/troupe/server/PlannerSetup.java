@@ -49,7 +49,10 @@ final class PlannerSetup {
                 kinds,
                 new CopyHooks(feed, authorizer),
                 config,
-                (context, roles) -> KindRegistry.strategies(() -> ranges.allocator(context), roles),
+                (context, roles) -> KindRegistry.strategies(
+                        () -> ranges.allocator(context),
+                        ranges.clusterIps(() -> context.get().feed()),
+                        roles),
                 copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter),
                 clock);
     }

@@ -1,5 +1,6 @@
 package dev.troupe.server;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.protocol.object.StoredObject;
@@ -9,6 +10,7 @@ import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.plan.Decision;
 import dev.troupe.resource.plan.ObjectEngine;
 import dev.troupe.resource.plan.ResourceStrategy;
+import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.testkit.InMemoryCluster;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -24,12 +26,13 @@ final class EntityRules implements InMemoryCluster.Rules {
 
     EntityRules(InstantSource clock) {
         this.clock = clock;
-        RbacIndex roles = new RbacIndex(new InMemoryCluster(clock));
+        InMemoryCluster empty = new InMemoryCluster(clock);
         Map<String, ResourceStrategy> rules = KindRegistry.strategies(
                 () -> {
                     throw new AssertionError("the in-memory cluster allocates no values");
                 },
-                roles);
+                ServiceNetworkConfig.from(ConfigFactory.load()).clusterIps(() -> empty),
+                new RbacIndex(empty));
         for (KindDefinition kind : Kinds.builtIn().all()) {
             engines.put(
                     kind.resource(),

@@ -2,6 +2,7 @@ package dev.troupe.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
@@ -9,6 +10,7 @@ import dev.troupe.api.StopAfter;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.plan.ResourceStrategy;
+import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.testkit.InMemoryCluster;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,6 +26,9 @@ class KindRegistryTest {
             () -> {
                 throw new AssertionError("the allocator does not exist while a node starts");
             },
+            ServiceNetworkConfig.from(ConfigFactory.load()).clusterIps(() -> {
+                throw new AssertionError("a copy has no feed while it starts");
+            }),
             new RbacIndex(new InMemoryCluster(InstantSource.system())));
 
     @Test

@@ -52,7 +52,9 @@ final class PlannedCluster implements AutoCloseable {
         InMemoryCluster empty = new InMemoryCluster(InstantSource.system());
         objects(
                         "{apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: kubernetes}, spec: {cidrs: [%s]}}"
-                                .formatted(ServiceNetworkConfig.from(CONFIG).clusterIps()))
+                                .formatted(ServiceNetworkConfig.from(CONFIG)
+                                        .network()
+                                        .services()))
                 .forEach(empty::create);
         Authorizer nobody = new Authorizer(Set.of(), empty, new RbacIndex(empty));
         this.cluster = new ClusterCopy(parts(empty, Kinds.builtIn(), nobody, InstantSource.system()), LIMITS);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpRanges;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -43,9 +44,9 @@ public final class DefaultObjects {
     /**
      * The cluster IPs of the default Services.
      *
-     * @param range of all cluster IPs, in CIDR notation
+     * @param ranges of the default ServiceCIDR; the Services have an address of the primary one only
      */
-    public record ServiceAddresses(String range, String api, String dns) {}
+    public record ServiceAddresses(IpRanges ranges, String api, String dns) {}
 
     /** Creates missing objects. After a failure it can be called again. */
     public static CompletionStage<Void> create(
@@ -164,7 +165,8 @@ public final class DefaultObjects {
         ObjectNode range =
                 Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "ServiceCIDR");
         range.putObject("metadata").put("name", ServiceCidrs.DEFAULT);
-        range.putObject("spec").putArray("cidrs").add(addresses.range());
+        ArrayNode cidrs = range.putObject("spec").putArray("cidrs");
+        addresses.ranges().networks().forEach(network -> cidrs.add(network.toString()));
         return range;
     }
 

@@ -2,55 +2,79 @@ package dev.troupe.server.settings;
 
 import com.typesafe.config.Config;
 import dev.troupe.api.AddressRange;
-import dev.troupe.api.IpNetwork;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
+import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.resource.plan.Allocator;
 import dev.troupe.service.allocator.ClusterIpRange;
 import dev.troupe.service.allocator.NodePortRange;
 import dev.troupe.service.allocator.ServiceAllocator;
+import dev.troupe.service.allocator.ServiceRanges;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The addresses and ports that Services share.
  *
- * @param pods the addresses of pods, which no Service may use
+ * @param network as the settings have it; the cluster may have gained a family since
  */
-public record ServiceNetworkConfig(ClusterIpRange clusterIps, NodePortRange nodePorts, IpNetwork pods) {
+public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePorts) {
     private static final int API = 1;
     private static final int DNS = 10;
 
+    public ServiceNetworkConfig {
+        ClusterIpRange primary = new ClusterIpRange(network.services().primary());
+        if (!primary.contains(primary.address(DNS))) {
+            throw new IllegalArgumentException(
+                    "not a range for cluster IPs: " + primary + " has no tenth address, which DNS needs");
+        }
+    }
+
     public static ServiceNetworkConfig from(Config config) {
         return new ServiceNetworkConfig(
-                ClusterIpRange.parse(config.getString("troupe.joining.service-cidr")),
-                NodePortRange.parse(config.getString("troupe.services.node-ports")),
-                IpNetwork.parseV4(config.getString("troupe.joining.pod-cidr")));
+                JoiningSettings.ranges(config), NodePortRange.parse(config.getString("troupe.services.node-ports")));
     }
 
     /** The address of the API for pods. */
     public String apiAddress() {
-        return clusterIps.address(API);
+        return address(API);
     }
 
     /** The address of the cluster's DNS, on every node. */
     public String dnsAddress() {
-        return clusterIps.address(DNS);
+        return address(DNS);
+    }
+
+    private String address(int offset) {
+        return new ClusterIpRange(network.services().primary()).address(offset).toString();
     }
 
     /** The addresses of the Services that every cluster has. */
     public DefaultObjects.ServiceAddresses defaultAddresses() {
-        return new DefaultObjects.ServiceAddresses(clusterIps.toString(), apiAddress(), dnsAddress());
+        return new DefaultObjects.ServiceAddresses(network.services(), apiAddress(), dnsAddress());
     }
 
     /** The ranges from which no pool may assign addresses to load balancers. */
     public List<AddressRange> reserved() {
-        return List.of(AddressRange.of(clusterIps.all()), AddressRange.of(pods));
+        return Stream.of(network.services(), network.pods())
+                .flatMap(ranges -> ranges.networks().stream())
+                .filter(range -> range.base().isV4())
+                .map(AddressRange::of)
+                .toList();
+    }
+
+    /** @param feed requested with the first write of a Service */
+    public ServiceRanges clusterIps(Supplier<ChangeFeed> feed) {
+        return new ServiceRanges(network, feed);
     }
 
     /** @param context requested with the first claim */
     public Allocator allocator(Supplier<Controller.Context> context) {
-        return new ServiceAllocator(clusterIps, nodePorts, context.get(), new Random());
+        Controller.Context parts = context.get();
+        return new ServiceAllocator(clusterIps(parts::feed), nodePorts, parts, new Random());
     }
 }

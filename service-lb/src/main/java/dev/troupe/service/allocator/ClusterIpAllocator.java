@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.FieldError;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -13,6 +15,8 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,17 +27,15 @@ import java.util.random.RandomGenerator;
  * created only once, so no address is allocated twice, even by several control nodes at the same time.
  */
 final class ClusterIpAllocator {
-    private static final int ATTEMPTS = 100;
-
     private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
     private static final String MANAGER = "ipallocator.k8s.io";
 
-    private final ClusterIpRange range;
+    private final ServiceRanges ranges;
     private final Controller.Context context;
     private final RandomGenerator random;
 
-    ClusterIpAllocator(ClusterIpRange range, Controller.Context context, RandomGenerator random) {
-        this.range = range;
+    ClusterIpAllocator(ServiceRanges ranges, Controller.Context context, RandomGenerator random) {
+        this.ranges = ranges;
         this.context = context;
         this.random = random;
     }
@@ -43,8 +45,8 @@ final class ClusterIpAllocator {
         return MANAGER.equals(claim.header().labels().get(MANAGED_BY));
     }
 
-    static ResourceKey key(String address) {
-        return ResourceKey.clusterScoped(Resources.IP_ADDRESSES, address);
+    static ResourceKey key(IpAddress address) {
+        return ResourceKey.clusterScoped(Resources.IP_ADDRESSES, address.toString());
     }
 
     /** The owner of an IPAddress object. */
@@ -53,45 +55,53 @@ final class ClusterIpAllocator {
         return new ResourceKey(Resources.SERVICES, Json.text(parent, "namespace"), Json.text(parent, "name"));
     }
 
-    CompletionStage<String> allocate(ResourceKey owner, String wanted, boolean dryRun) {
+    /** @param wanted empty for any address of the family */
+    CompletionStage<String> allocate(ResourceKey owner, IpFamily family, String wanted, boolean dryRun) {
         if (wanted.isEmpty()) {
-            return any(owner, dryRun, 0);
+            return any(owner, ranges.open(family).iterator(), Collections.emptyIterator(), dryRun);
         }
-        if (!range.contains(wanted)) {
-            return CompletableFuture.failedFuture(refused(
-                    owner,
-                    wanted,
-                    "the provided IP (" + wanted + ") is not in the valid range. The range of valid IPs is " + range));
-        }
-        if (dryRun) {
-            return isFree(owner, wanted)
-                    ? CompletableFuture.completedFuture(wanted)
-                    : CompletableFuture.failedFuture(taken(owner, wanted));
-        }
-        return take(context, owner, wanted)
-                .thenCompose(mine -> mine
-                        ? CompletableFuture.completedFuture(wanted)
-                        : CompletableFuture.failedFuture(taken(owner, wanted)));
+        IpAddress address = IpAddress.parse(wanted);
+        // Another control node may just have created its ServiceCIDR.
+        CompletionStage<?> known = ranges.isOpen(address)
+                ? CompletableFuture.completedFuture(null)
+                : context.feed().catchUp();
+        return known.thenCompose(_ -> exactly(owner, address, dryRun)).thenApply(_ -> wanted);
     }
 
-    private CompletionStage<String> any(ResourceKey owner, boolean dryRun, int attempt) {
-        String candidate = range.any(random);
-        if (attempt >= ATTEMPTS) {
+    private CompletionStage<Void> exactly(ResourceKey owner, IpAddress address, boolean dryRun) {
+        if (!ranges.isOpen(address)) {
             return CompletableFuture.failedFuture(
-                    ApiException.internal("failed to allocate a serviceIP: range is full"));
+                    refused(owner, address, "the provided network does not match the current range"));
         }
-        if (context.feed().find(key(candidate)).isPresent()) {
-            return any(owner, dryRun, attempt + 1);
-        }
-        if (dryRun) {
-            return CompletableFuture.completedFuture(candidate);
-        }
-        return take(context, owner, candidate)
-                .thenCompose(
-                        mine -> mine ? CompletableFuture.completedFuture(candidate) : any(owner, false, attempt + 1));
+        CompletionStage<Boolean> attempt =
+                dryRun ? CompletableFuture.completedFuture(isFree(owner, address)) : take(context, owner, address);
+        return attempt.thenAccept(mine -> {
+            if (!mine) {
+                throw taken(owner, address);
+            }
+        });
     }
 
-    private boolean isFree(ResourceKey owner, String address) {
+    /** Takes the first free one of the candidates, then of the further ranges. Only allocated addresses are skipped. */
+    private CompletionStage<String> any(
+            ResourceKey owner, Iterator<ClusterIpRange> further, Iterator<IpAddress> candidates, boolean dryRun) {
+        while (candidates.hasNext()) {
+            IpAddress candidate = candidates.next();
+            if (context.feed().find(key(candidate)).isEmpty()) {
+                CompletionStage<Boolean> attempt =
+                        dryRun ? CompletableFuture.completedFuture(true) : take(context, owner, candidate);
+                return attempt.thenCompose(mine -> mine
+                        ? CompletableFuture.completedFuture(candidate.toString())
+                        : any(owner, further, candidates, dryRun));
+            }
+        }
+        return further.hasNext()
+                ? any(owner, further, further.next().candidates(random), dryRun)
+                : CompletableFuture.failedFuture(ApiException.internal(
+                        "failed to allocate a serviceIP for Service \"" + owner.name() + "\": range is full"));
+    }
+
+    private boolean isFree(ResourceKey owner, IpAddress address) {
         return context.feed()
                 .find(key(address))
                 .map(claim -> owner(claim.tree()).equals(owner))
@@ -99,13 +109,13 @@ final class ClusterIpAllocator {
     }
 
     /** Allocates an address; returns whether the owner has it. */
-    static CompletionStage<Boolean> take(Controller.Context context, ResourceKey owner, String address) {
+    static CompletionStage<Boolean> take(Controller.Context context, ResourceKey owner, IpAddress address) {
         ObjectNode claim =
                 Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "IPAddress");
         claim.putObject("metadata")
-                .put("name", address)
+                .put("name", address.toString())
                 .putObject("labels")
-                .put("ipaddress.kubernetes.io/ip-family", "IPv4")
+                .put("ipaddress.kubernetes.io/ip-family", IpFamily.of(address).apiName())
                 .put(MANAGED_BY, MANAGER);
         claim.putObject("spec")
                 .putObject("parentRef")
@@ -131,7 +141,7 @@ final class ClusterIpAllocator {
     }
 
     /** Frees an address if this owner has it. */
-    CompletionStage<Void> release(ResourceKey owner, String address) {
+    CompletionStage<Void> release(ResourceKey owner, IpAddress address) {
         return context.objects()
                 .get(key(address))
                 .thenCompose(held -> isOurs(held) && owner(held.tree()).equals(owner)
@@ -151,11 +161,11 @@ final class ClusterIpAllocator {
                 .thenAccept(_ -> {});
     }
 
-    private static ApiException taken(ResourceKey owner, String address) {
+    private static ApiException taken(ResourceKey owner, IpAddress address) {
         return refused(owner, address, "provided IP is already allocated");
     }
 
-    private static ApiException refused(ResourceKey owner, String address, String why) {
+    private static ApiException refused(ResourceKey owner, IpAddress address, String why) {
         return ApiException.invalid(
                 "",
                 "Service",

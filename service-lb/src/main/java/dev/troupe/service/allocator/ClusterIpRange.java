@@ -2,50 +2,55 @@ package dev.troupe.service.allocator;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import java.util.Iterator;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 
 /**
- * The addresses of Services.
+ * One range of Services' addresses.
  *
- * @param all of them; the first and the last are never allocated
+ * @param all of them; the first is never allocated, nor the last of an IPv4 range
  */
 public record ClusterIpRange(IpNetwork all) {
     private static final int SMALLEST_PART = 16;
     private static final int LARGEST_PART = 256;
-    private static final long SMALLEST = 1 << 4;
-    private static final long LARGEST = 1 << 24;
 
-    public ClusterIpRange {
-        if (all.size() < SMALLEST || all.size() > LARGEST) {
-            throw new IllegalArgumentException("not a range for cluster IPs: " + all);
-        }
-    }
-
-    /** Reads {@code 10.96.0.0/12}; prefixes have from 8 to 28 bits. */
-    public static ClusterIpRange parse(String cidr) {
-        return new ClusterIpRange(IpNetwork.parseV4(cidr));
-    }
+    /** Of a larger range only the beginning is allocated automatically, so that offsets fit into a long. */
+    private static final int MOST_BITS = 60;
 
     /** The address at this offset from the lowest, which names the range: 1 is the API's. */
-    public String address(long offset) {
-        return all.address(offset).toString();
+    public IpAddress address(long offset) {
+        return new IpAddress(all.base().isV4(), all.base().high(), all.base().low() + offset);
+    }
+
+    /** The number of bits in which its addresses differ. */
+    private int freeBits() {
+        return all.base().bits() - all.prefixLength();
     }
 
     /** Whether a Service may have the address. */
-    public boolean contains(String address) {
-        return IpAddress.read(address)
-                .filter(all::contains)
-                .filter(own -> !own.equals(all.base()) && !own.equals(all.address(all.size() - 1)))
-                .isPresent();
+    public boolean contains(IpAddress address) {
+        return all.contains(address)
+                && !address.equals(all.base())
+                && !(address.isV4() && address.equals(address(highest() + 1)));
     }
 
     /**
-     * A random one for automatic allocation: the lower part is left to addresses that users choose, as in Kubernetes.
+     * All addresses, in the order of automatic allocation: the upper part from a random place on, then the lower part,
+     * which is left to users' choices as long as possible, as in Kubernetes.
      */
-    public String any(RandomGenerator random) {
-        long lower = Math.min(Math.max(SMALLEST_PART, all.size() / SMALLEST_PART), LARGEST_PART);
-        long first = lower + 1 < all.size() - 1 ? lower + 1 : 1;
-        return address(random.nextLong(first, all.size() - 1));
+    Iterator<IpAddress> candidates(RandomGenerator random) {
+        long count = highest();
+        long part = Math.clamp((1L << Math.min(freeBits(), MOST_BITS)) / SMALLEST_PART, SMALLEST_PART, LARGEST_PART);
+        long upper = part < count ? count - part : count;
+        long start = upper > 0 ? random.nextLong(upper) : 0;
+        return LongStream.range(0, count)
+                .mapToObj(i -> address(count - (i < upper ? (start + i) % upper : i)))
+                .iterator();
+    }
+
+    private long highest() {
+        return (1L << Math.min(freeBits(), MOST_BITS)) - (all.base().isV4() ? 2 : 1);
     }
 
     @Override

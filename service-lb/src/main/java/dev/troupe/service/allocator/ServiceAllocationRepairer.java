@@ -1,6 +1,7 @@
 package dev.troupe.service.allocator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -12,6 +13,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.plan.ClusterIps;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,22 +81,27 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
         boolean deleted = change.type() == Change.Type.DELETED;
         JsonNode now = deleted ? Json.object() : change.object().tree();
         StoredObject previous = deleted ? change.object() : change.previous();
-        String address = ServiceSpecs.clusterIp(now);
+        List<ResourceKey> addresses = addresses(now);
         if (previous != null) {
-            String before = ServiceSpecs.clusterIp(previous.tree());
-            if (!before.isEmpty() && !before.equals(address) && users.remove(ClusterIpAllocator.key(before), key)) {
-                givenUp.put(ClusterIpAllocator.key(before), change.revision());
-                queue.accept(ClusterIpAllocator.key(before));
+            for (ResourceKey before : addresses(previous.tree())) {
+                if (!addresses.contains(before) && users.remove(before, key)) {
+                    givenUp.put(before, change.revision());
+                    queue.accept(before);
+                }
             }
             if (!ServiceSpecs.nodePorts(now).containsAll(ServiceSpecs.nodePorts(previous.tree()))) {
                 portsGivenUp.put(key, parts.clock().instant());
                 queue.accept(key);
             }
         }
-        if (!address.isEmpty()) {
-            users.put(ClusterIpAllocator.key(address), key);
-            queue.accept(ClusterIpAllocator.key(address));
+        for (ResourceKey address : addresses) {
+            users.put(address, key);
+            queue.accept(address);
         }
+    }
+
+    private static List<ResourceKey> addresses(JsonNode service) {
+        return ClusterIps.of(service).stream().map(ClusterIpAllocator::key).toList();
     }
 
     @Override
@@ -150,11 +157,12 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
     private boolean stillHas(ResourceKey service, ResourceKey address) {
         return parts.feed()
                 .find(service)
-                .filter(found -> ServiceSpecs.clusterIp(found.tree()).equals(address.name()))
+                .filter(found -> addresses(found.tree()).contains(address))
                 .isPresent();
     }
 
     private CompletionStage<ReconcileResult> allocate(ResourceKey address, ResourceKey service) {
-        return ClusterIpAllocator.take(parts, service, address.name()).thenApply(taken -> ReconcileResult.NOTHING);
+        return ClusterIpAllocator.take(parts, service, IpAddress.parse(address.name()))
+                .thenApply(taken -> ReconcileResult.NOTHING);
     }
 }

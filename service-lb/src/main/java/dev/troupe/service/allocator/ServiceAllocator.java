@@ -1,6 +1,8 @@
 package dev.troupe.service.allocator;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.resource.plan.AllocationRequest;
@@ -24,7 +26,7 @@ public final class ServiceAllocator implements Allocator {
     private final NodePortAllocator ports;
 
     public ServiceAllocator(
-            ClusterIpRange addresses, NodePortRange ports, Controller.Context context, RandomGenerator random) {
+            ServiceRanges addresses, NodePortRange ports, Controller.Context context, RandomGenerator random) {
         this.addresses = new ClusterIpAllocator(addresses, context, random);
         this.ports = new NodePortAllocator(ports, context, random);
     }
@@ -39,23 +41,37 @@ public final class ServiceAllocator implements Allocator {
         if (!portRequests.isEmpty()) {
             all = ports.allocate(owner, portRequests, dryRun);
         }
-        for (AllocationRequest request : requests) {
-            if (request.range().equals(ServiceStrategy.CLUSTER_IPS)) {
-                all = all.thenCompose(allocated -> addresses
-                        .allocate(owner, request.wanted(), dryRun)
-                        .thenApply(address -> with(allocated, request.path(), address))
-                        .exceptionallyCompose(failure -> releasePorts(owner, dryRun ? List.of() : allocated.values())
-                                .thenCompose(_ -> CompletableFuture.failedFuture(failure))));
+        for (IpFamily family : IpFamily.values()) {
+            for (AllocationRequest request : requests) {
+                if (request.range().equals(ServiceStrategy.clusterIps(family))) {
+                    all = all.thenCompose(allocated -> addresses
+                            .allocate(owner, family, request.wanted(), dryRun)
+                            .thenApply(address -> with(allocated, request.path(), address))
+                            .exceptionallyCompose(
+                                    failure -> release(owner, dryRun ? List.of() : fulfilled(requests, allocated))
+                                            .thenCompose(_ -> CompletableFuture.failedFuture(failure))));
+                }
             }
         }
         return all;
     }
 
+    /** The requests that have got a value, with it. */
+    private static List<AllocationRequest> fulfilled(List<AllocationRequest> requests, Map<String, String> allocated) {
+        return requests.stream()
+                .map(request -> new AllocationRequest(
+                        request.range(), request.path(), allocated.getOrDefault(request.path(), "")))
+                .filter(request -> !request.wanted().isEmpty())
+                .toList();
+    }
+
     @Override
     public CompletionStage<?> release(ResourceKey owner, List<AllocationRequest> values) {
         CompletionStage<?> all = releasePorts(owner, of(ServiceStrategy.NODE_PORTS, values));
-        for (String address : of(ServiceStrategy.CLUSTER_IPS, values)) {
-            all = all.thenCompose(_ -> logged(addresses.release(owner, address), owner));
+        for (IpFamily family : IpFamily.values()) {
+            for (String address : of(ServiceStrategy.clusterIps(family), values)) {
+                all = all.thenCompose(_ -> logged(addresses.release(owner, IpAddress.parse(address)), owner));
+            }
         }
         return all;
     }

@@ -1,6 +1,6 @@
 package dev.troupe.service.dns;
 
-import java.net.InetAddress;
+import dev.troupe.api.IpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
@@ -139,22 +138,20 @@ final class ClusterNames {
                 : known.values().stream().flatMap(List::stream).distinct().toList();
     }
 
-    /** {@code 10-17-1-2.default.pod.cluster.local.}: the address in the name, whether or not a pod has it. */
+    /** {@code 10-17-1-2.default.pod.cluster.local.} or {@code fd17--2.…}: the address in the name, whether or not a pod has it. */
     private List<Record> pod(String name) {
         String suffix = ".pod." + domain;
         if (!name.endsWith(suffix)) {
             return List.of();
         }
         String[] labels = name.substring(0, name.length() - suffix.length()).split("\\.", -1);
-        if (labels.length != 2 || !labels[0].matches("\\d{1,3}(-\\d{1,3}){3}")) {
-            return List.of();
-        }
         Name owner = ServiceNames.name(name);
-        try {
-            InetAddress address = InetAddress.ofLiteral(labels[0].replace('-', '.'));
-            return owner == null ? List.of() : List.of(new ARecord(owner, DClass.IN, TTL_SECONDS, address));
-        } catch (IllegalArgumentException malformed) {
+        if (labels.length != 2 || owner == null) {
             return List.of();
         }
+        return IpAddress.read(labels[0].replace('-', '.'))
+                .or(() -> IpAddress.read(labels[0].replace('-', ':')))
+                .map(address -> List.of(ServiceNames.record(owner, address)))
+                .orElse(List.of());
     }
 }

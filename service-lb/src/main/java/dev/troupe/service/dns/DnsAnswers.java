@@ -55,21 +55,23 @@ final class DnsAnswers {
         Collections.shuffle(found);
         found.forEach(record -> answer.addRecord(withCase(record, question.getName()), Section.ANSWER));
         for (Record record : found) {
-            Name target = switch (record) {
-                case SRVRecord service -> service.getTarget();
-                case CNAMERecord alias -> alias.getTarget();
-                default -> null;
-            };
-            if (target != null) {
-                int section = record instanceof CNAMERecord ? Section.ANSWER : Section.ADDITIONAL;
-                names.find(target.toString().toLowerCase(Locale.ROOT), Type.A)
-                        .forEach(address -> answer.addRecord(address, section));
+            if (record instanceof SRVRecord service) {
+                addAddresses(answer, names, service.getTarget(), Type.A, Section.ADDITIONAL);
+                addAddresses(answer, names, service.getTarget(), Type.AAAA, Section.ADDITIONAL);
+            } else if (record instanceof CNAMERecord alias) {
+                int type = question.getType() == Type.AAAA ? Type.AAAA : Type.A;
+                addAddresses(answer, names, alias.getTarget(), type, Section.ANSWER);
             }
         }
         if (found.isEmpty()) {
             answer.addRecord(authority(names), Section.AUTHORITY);
         }
         return Optional.of(answer);
+    }
+
+    private static void addAddresses(Message answer, ClusterNames names, Name target, int type, int section) {
+        names.find(target.toString().toLowerCase(Locale.ROOT), type)
+                .forEach(address -> answer.addRecord(address, section));
     }
 
     /** What other servers must still resolve: the name outside the cluster to which a CNAME in the response points. */

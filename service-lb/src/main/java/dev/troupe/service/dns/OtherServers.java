@@ -1,6 +1,7 @@
 package dev.troupe.service.dns;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.host.network.ResolvConf;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +29,7 @@ final class OtherServers implements Supplier<List<Resolver>> {
     }
 
     private final Path resolvConf;
-    private final String own;
+    private final IpAddress own;
     private final boolean ofTheMachine;
     private final LongSupplier nanoClock;
     private List<String> addresses = List.of();
@@ -42,7 +43,7 @@ final class OtherServers implements Supplier<List<Resolver>> {
      */
     OtherServers(Path resolvConf, String own, boolean ofTheMachine, LongSupplier nanoClock) {
         this.resolvConf = resolvConf;
-        this.own = own;
+        this.own = IpAddress.parse(own);
         this.ofTheMachine = ofTheMachine;
         this.nanoClock = nanoClock;
     }
@@ -60,8 +61,9 @@ final class OtherServers implements Supplier<List<Resolver>> {
 
     private void look() {
         ResolvConf found = ofTheMachine ? ResolvConf.read(resolvConf) : ResolvConf.readForOthers(resolvConf);
-        List<String> told =
-                found.servers().stream().filter(server -> !server.equals(own)).toList();
+        List<String> told = found.servers().stream()
+                .filter(server -> IpAddress.read(server).filter(own::equals).isEmpty())
+                .toList();
         if (looked && told.equals(addresses)) {
             return;
         }

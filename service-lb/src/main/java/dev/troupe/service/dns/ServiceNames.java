@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.service.plan.ClusterIps;
 import dev.troupe.service.plan.ServiceSpecs;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,15 +13,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.ReverseMap;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.TextParseException;
 
@@ -126,7 +127,7 @@ final class ServiceNames {
             boolean unready = spec.path("publishNotReadyAddresses").asBoolean();
             slices.forEach(slice -> headless(owner, slice, unready));
         } else if (!Json.text(spec, "clusterIP").isEmpty()) {
-            address(owner, Json.text(spec, "clusterIP"), true);
+            ClusterIps.of(service).forEach(address -> address(owner, address, true));
             spec.path("ports").forEach(port -> port(owner, owner, port));
         }
     }
@@ -137,27 +138,39 @@ final class ServiceNames {
             if (!ready) {
                 continue;
             }
-            for (JsonNode address : endpoint.path("addresses")) {
-                String hostname = Json.text(endpoint, "hostname");
-                String own = (hostname.isEmpty() ? address.asText().replace('.', '-') : hostname) + "." + owner;
-                address(owner, address.asText(), false);
-                address(own, address.asText(), true);
-                slice.path("ports").forEach(port -> port(owner, own, port));
+            for (JsonNode text : endpoint.path("addresses")) {
+                IpAddress.read(text.asText()).ifPresent(address -> {
+                    String hostname = Json.text(endpoint, "hostname");
+                    String own = (hostname.isEmpty() ? label(address) : hostname) + "." + owner;
+                    address(owner, address, false);
+                    address(own, address, true);
+                    slice.path("ports").forEach(port -> port(owner, own, port));
+                });
             }
         }
     }
 
-    private void address(String owner, String address, boolean back) {
-        Optional<InetAddress> read = IpAddress.readV4(address).map(IpAddress::toInetAddress);
-        if (read.isEmpty()) {
-            return;
-        }
-        InetAddress parsed = read.get();
-        add(owner, name -> new ARecord(name, DClass.IN, ClusterNames.TTL_SECONDS, parsed));
+    /** {@code 10-17-1-2} or {@code fd17--1-2}; a host's name must not end with a hyphen. */
+    private static String label(IpAddress address) {
+        String label = address.toString().replace(address.isV4() ? '.' : ':', '-');
+        return label.endsWith("-") ? label + "0" : label;
+    }
+
+    private void address(String owner, IpAddress address, boolean back) {
+        add(owner, name -> record(name, address));
         Name target = name(owner);
         if (back && target != null) {
-            add(reverse(address), name -> new PTRRecord(name, DClass.IN, ClusterNames.TTL_SECONDS, target));
+            add(
+                    ReverseMap.fromAddress(address.toInetAddress()).toString(),
+                    name -> new PTRRecord(name, DClass.IN, ClusterNames.TTL_SECONDS, target));
         }
+    }
+
+    /** An A or AAAA record. */
+    static Record record(Name name, IpAddress address) {
+        return address.isV4()
+                ? new ARecord(name, DClass.IN, ClusterNames.TTL_SECONDS, address.toInetAddress())
+                : new AAAARecord(name, DClass.IN, ClusterNames.TTL_SECONDS, address.toInetAddress());
     }
 
     private void port(String owner, String target, JsonNode port) {
@@ -170,14 +183,5 @@ final class ServiceNames {
                     "_" + portName + "._" + protocol + "." + owner,
                     name -> new SRVRecord(name, DClass.IN, ClusterNames.TTL_SECONDS, 0, WEIGHT, number, to));
         }
-    }
-
-    static String reverse(String address) {
-        String[] parts = address.split("\\.", -1);
-        StringBuilder name = new StringBuilder();
-        for (int i = parts.length - 1; i >= 0; i--) {
-            name.append(parts[i]).append('.');
-        }
-        return name + "in-addr.arpa.";
     }
 }

@@ -4,24 +4,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ContainerPortView;
 import dev.troupe.api.view.ContainerView;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
+import dev.troupe.service.plan.ClusterIps;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /**
  * The objects that list the pods behind a Service.
  *
- * @param endpoints the Endpoints object
- * @param slices EndpointSlices, each of at most 100 endpoints
+ * @param endpoints the Endpoints object, with the addresses of the primary family
+ * @param slices EndpointSlices, each of one family and at most 100 endpoints
  */
 record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
     static final String SERVICE_LABEL = "kubernetes.io/service-name";
@@ -44,7 +48,7 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
      * @param more its other fields: hostname, nodeName, targetRef
      */
     private record Backend(
-            String address, boolean ready, boolean serving, boolean terminating, ArrayNode ports, ObjectNode more) {
+            IpAddress address, boolean ready, boolean serving, boolean terminating, ArrayNode ports, ObjectNode more) {
         String id() {
             return address + more.at("/targetRef/uid").asText();
         }
@@ -59,21 +63,20 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
         boolean evenUnready = service.at("/spec/publishNotReadyAddresses").asBoolean();
         List<Backend> backends = new ArrayList<>();
         for (PodView pod : pods) {
-            String address = pod.status().podIP();
-            if (IpAddress.readV4(address).isEmpty() || pod.status().isFinished()) {
+            if (pod.status().isFinished()) {
                 continue;
             }
             boolean serving = evenUnready || pod.status().isReady();
             boolean terminating = pod.metadata().isTerminating();
-            backends.add(new Backend(
-                    address,
-                    serving && (evenUnready || !terminating),
-                    serving,
-                    terminating,
-                    ports(service, pod),
-                    describe(service, pod)));
+            boolean ready = serving && (evenUnready || !terminating);
+            List<String> addresses = pod.status().podIPs();
+            for (String text : addresses.isEmpty() ? List.of(pod.status().podIP()) : addresses) {
+                IpAddress.read(text)
+                        .ifPresent(address -> backends.add(new Backend(
+                                address, ready, serving, terminating, ports(service, pod), describe(service, pod))));
+            }
         }
-        return of(service, backends, service, MANAGER);
+        return of(service, ClusterIps.families(service), backends, service, MANAGER);
     }
 
     /**
@@ -91,7 +94,8 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
             for (String list : List.of("addresses", "notReadyAddresses")) {
                 boolean ready = list.equals("addresses");
                 for (JsonNode address : subset.path(list)) {
-                    if (IpAddress.read(Json.text(address, "ip")).isEmpty()) {
+                    IpAddress ip = IpAddress.read(Json.text(address, "ip")).orElse(null);
+                    if (ip == null) {
                         continue;
                     }
                     ObjectNode more = Json.object();
@@ -100,11 +104,17 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
                             more.set(field, address.get(field));
                         }
                     }
-                    backends.add(new Backend(Json.text(address, "ip"), ready, ready, false, ports, more));
+                    backends.add(new Backend(ip, ready, ready, false, ports, more));
                 }
             }
         }
-        return of(service, backends, endpoints, MIRRORER);
+        List<IpFamily> families = backends.isEmpty()
+                ? ClusterIps.families(service).subList(0, 1)
+                : backends.stream()
+                        .map(backend -> IpFamily.of(backend.address()))
+                        .distinct()
+                        .toList();
+        return of(service, families, backends, endpoints, MIRRORER);
     }
 
     /** For the API's own Service: the addresses of control nodes. */
@@ -112,41 +122,56 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
         ArrayNode ports = Json.array();
         ports.addObject().put("name", "https").put("port", targetPort).put("protocol", "TCP");
         List<Backend> backends = addresses.stream()
+                .map(IpAddress::read)
+                .flatMap(Optional::stream)
                 .map(address -> new Backend(address, true, true, false, ports, Json.object()))
                 .toList();
-        EndpointsPlan plan = of(service, new ArrayList<>(backends), service, MANAGER);
+        EndpointsPlan plan = of(service, ClusterIps.families(service), backends, service, MANAGER);
         // Clients expect this slice under its fixed name.
         Json.child(plan.slices().getFirst(), "metadata")
                 .put("name", ObjectMetaView.of(service).name());
         return plan;
     }
 
-    private static EndpointsPlan of(JsonNode service, List<Backend> backends, JsonNode owner, String manager) {
-        backends.sort(Comparator.comparing(Backend::id));
-        Map<String, List<Backend>> groups = new TreeMap<>();
-        backends.forEach(backend -> groups.computeIfAbsent(backend.ports().toString(), ports -> new ArrayList<>())
-                .add(backend));
+    /** @param families each gets at least one slice; backends of another family are left out */
+    private static EndpointsPlan of(
+            JsonNode service, List<IpFamily> families, List<Backend> backends, JsonNode owner, String manager) {
         List<ObjectNode> slices = new ArrayList<>();
+        for (IpFamily family : families) {
+            int index = 0;
+            for (List<Backend> group : groups(backends, family)) {
+                for (int from = 0; from < group.size(); from += SLICE) {
+                    int to = Math.min(from + SLICE, group.size());
+                    slices.add(slice(service, owner, manager, family, index++, group.subList(from, to)));
+                }
+            }
+            if (index == 0) {
+                slices.add(slice(service, owner, manager, family, 0, List.of()));
+            }
+        }
         ObjectNode endpoints = object(service, "v1", "Endpoints");
         ObjectNode metadata = Json.child(endpoints, "metadata");
         metadata.put("name", ObjectMetaView.of(service).name());
         copyLabels(service, metadata);
         Json.child(metadata, "labels").put("endpoints.kubernetes.io/managed-by", "endpoint-controller");
         ArrayNode subsets = Json.array();
-        for (List<Backend> group : groups.values()) {
-            for (int from = 0; from < group.size(); from += SLICE) {
-                int to = Math.min(from + SLICE, group.size());
-                slices.add(slice(service, owner, manager, slices.size(), group.subList(from, to)));
-            }
-            subset(service, group, subsets);
-        }
-        if (slices.isEmpty()) {
-            slices.add(slice(service, owner, manager, 0, List.of()));
-        }
+        groups(backends, families.getFirst()).forEach(group -> subset(service, group, subsets));
         if (!subsets.isEmpty()) {
             endpoints.set("subsets", subsets);
         }
         return new EndpointsPlan(endpoints, slices);
+    }
+
+    /** The backends of a family, grouped by their ports. */
+    private static Collection<List<Backend>> groups(List<Backend> backends, IpFamily family) {
+        return backends.stream()
+                .filter(backend -> IpFamily.of(backend.address()) == family)
+                .map(backend -> Map.entry(backend.id(), backend))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .collect(
+                        Collectors.groupingBy(backend -> backend.ports().toString(), TreeMap::new, Collectors.toList()))
+                .values();
     }
 
     private static ObjectNode object(JsonNode service, String version, String kind) {
@@ -164,7 +189,7 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
     }
 
     private static ObjectNode slice(
-            JsonNode service, JsonNode owner, String manager, int index, List<Backend> backends) {
+            JsonNode service, JsonNode owner, String manager, IpFamily family, int index, List<Backend> backends) {
         ObjectNode slice = object(service, "discovery.k8s.io/v1", "EndpointSlice");
         String name = ObjectMetaView.of(service).name();
         String uid = ObjectMetaView.of(owner).uid();
@@ -172,7 +197,7 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
         metadata.put(
                 "name",
                 (name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name) + "-"
-                        + suffix(uid + "/" + index));
+                        + suffix(uid + "/" + (family == IpFamily.V4 ? "" : family.apiName()) + index));
         copyLabels(owner, metadata);
         Json.child(metadata, "labels").put(MANAGER_LABEL, manager).put(SERVICE_LABEL, name);
         metadata.putArray("ownerReferences")
@@ -183,11 +208,11 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
                 .put("kind", owner.equals(service) ? "Service" : "Endpoints")
                 .put("name", name)
                 .put("uid", uid);
-        slice.put("addressType", "IPv4");
+        slice.put("addressType", family.apiName());
         ArrayNode endpoints = slice.putArray("endpoints");
         for (Backend backend : backends) {
             ObjectNode endpoint = endpoints.addObject();
-            endpoint.putArray("addresses").add(backend.address());
+            endpoint.putArray("addresses").add(backend.address().toString());
             endpoint.putObject("conditions")
                     .put("ready", backend.ready())
                     .put("serving", backend.serving())
@@ -205,8 +230,9 @@ record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
         ArrayNode unready = Json.array();
         for (Backend backend : group) {
             if (!backend.terminating() || evenUnready) {
-                ObjectNode address =
-                        (backend.ready() ? ready : unready).addObject().put("ip", backend.address());
+                ObjectNode address = (backend.ready() ? ready : unready)
+                        .addObject()
+                        .put("ip", backend.address().toString());
                 address.setAll(backend.more());
             }
         }

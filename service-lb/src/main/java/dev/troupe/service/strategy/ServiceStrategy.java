@@ -1,12 +1,19 @@
 package dev.troupe.service.strategy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.FieldError;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.resource.plan.Allocator;
 import dev.troupe.resource.plan.ResourceStrategy;
+import dev.troupe.service.allocator.ServiceRanges;
+import dev.troupe.service.plan.ClusterIps;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,25 +21,31 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Services: allocated values are kept through changes, and missing ones are allocated. */
 public final class ServiceStrategy implements ResourceStrategy {
-    /** The range of {@link AllocationRequest}s for cluster IPs. */
-    public static final String CLUSTER_IPS = "cluster-ips";
-
     /** The range of {@link AllocationRequest}s for node ports. */
     public static final String NODE_PORTS = "node-ports";
 
     private static final String CLUSTER_IP = "/spec/clusterIP";
+    private static final String SECOND_IP = "/spec/clusterIPs/1";
     private static final String HEALTH_PORT = "healthCheckNodePort";
 
     private final Allocator.Source allocator;
+    private final ServiceRanges ranges;
 
     /** @param allocator requested with the first allocation */
-    public ServiceStrategy(Allocator.Source allocator) {
+    public ServiceStrategy(Allocator.Source allocator, ServiceRanges ranges) {
         this.allocator = allocator;
+        this.ranges = ranges;
+    }
+
+    /** The range of {@link AllocationRequest}s for the cluster IPs of a family. */
+    public static String clusterIps(IpFamily family) {
+        return "cluster-ips/" + family.apiName();
     }
 
     @Override
@@ -43,7 +56,7 @@ public final class ServiceStrategy implements ResourceStrategy {
     @Override
     public void prepareCreate(ObjectNode object, Instant now) {
         object.putObject("status").putObject("loadBalancer");
-        normalize(object);
+        completeAddresses(MissingNode.getInstance(), object);
         if (ServiceSpecs.allocatesNodePorts(object)) {
             shareNodePorts(object);
         }
@@ -53,8 +66,8 @@ public final class ServiceStrategy implements ResourceStrategy {
     public void prepareUpdate(ObjectNode current, ObjectNode next) {
         JsonNode before = current.path("spec");
         if (next.get("spec") instanceof ObjectNode after) {
-            if (ServiceSpecs.hasClusterIp(current)) {
-                keepClusterIp(next, before, after);
+            if (!isExternalName(before)) {
+                keepClusterIps(before, after);
             }
             if (ServiceSpecs.hasNodePorts(current)) {
                 if (ServiceSpecs.hasNodePorts(next)) {
@@ -67,22 +80,31 @@ public final class ServiceStrategy implements ResourceStrategy {
                 dropUnchanged(before, after, "externalTrafficPolicy");
             }
             balancer(before, after, next);
-            IpFamilies.update(before, after);
         }
-        normalize(next);
+        completeAddresses(before, next);
     }
 
-    private static void keepClusterIp(JsonNode next, JsonNode before, ObjectNode after) {
+    private static boolean isExternalName(JsonNode spec) {
+        return Json.text(spec, "type").equals("ExternalName");
+    }
+
+    private static void keepClusterIps(JsonNode before, ObjectNode after) {
         String given = Json.text(before, "clusterIP");
         String asked = Json.text(after, "clusterIP");
-        if (ServiceSpecs.hasClusterIp(next)) {
-            if (asked.isEmpty() && after.path("clusterIPs").isEmpty()) {
+        JsonNode all = after.path("clusterIPs");
+        boolean onlyPrimary = all.isEmpty() || all.equals(before.path("clusterIPs"));
+        if (!isExternalName(after)) {
+            if (asked.isEmpty() && !given.isEmpty()) {
                 after.put("clusterIP", given);
+            }
+            if (onlyPrimary && !asked.isEmpty() && !asked.equals(given)) {
+                after.putArray("clusterIPs").add(asked); // a client that knows only the older field means both
+            } else if (onlyPrimary && before.has("clusterIPs")) {
+                after.set("clusterIPs", before.get("clusterIPs").deepCopy());
             }
             return;
         }
-        boolean taken = asked.isEmpty() && after.path("clusterIPs").equals(before.path("clusterIPs"));
-        if (asked.equals(given) || taken) {
+        if (onlyPrimary && (asked.isEmpty() || asked.equals(given))) {
             after.remove(List.of("clusterIP", "clusterIPs"));
         }
         for (String field : List.of("ipFamilies", "ipFamilyPolicy", "internalTrafficPolicy")) {
@@ -150,31 +172,35 @@ public final class ServiceStrategy implements ResourceStrategy {
         }
     }
 
-    /** One address in two fields: each field sets the other if that is missing. */
-    private static void normalize(ObjectNode service) {
-        if (!(service.get("spec") instanceof ObjectNode spec)) {
-            return;
+    /** Leaves refusals to {@link #validate}. */
+    private void completeAddresses(JsonNode before, ObjectNode service) {
+        if (service.get("spec") instanceof ObjectNode spec) {
+            String primary = Json.text(spec, "clusterIP");
+            if (!primary.isEmpty() && spec.path("clusterIPs").isEmpty()) {
+                spec.putArray("clusterIPs").add(primary);
+            }
+            IpFamilies.complete(ranges.own().families(), before, spec);
         }
-        String one = Json.text(spec, "clusterIP");
-        JsonNode all = spec.path("clusterIPs");
-        if (one.isEmpty() && !all.isEmpty()) {
-            spec.put("clusterIP", all.path(0).asText());
-        } else if (!one.isEmpty() && all.isEmpty()) {
-            spec.putArray("clusterIPs").add(one);
-        }
-        if (!Json.text(spec, "type").equals("ExternalName")) {
-            IpFamilies.complete(spec);
-        }
+    }
+
+    @Override
+    public List<FieldError> validate(@Nullable JsonNode before, JsonNode next) {
+        JsonNode stored = before == null ? MissingNode.getInstance() : before.path("spec");
+        return next.get("spec") instanceof ObjectNode spec
+                ? IpFamilies.complete(ranges.own().families(), stored, spec.deepCopy())
+                : List.of();
     }
 
     @Override
     public List<AllocationRequest> allocationRequests(@Nullable JsonNode before, JsonNode next) {
         List<AllocationRequest> requests = new ArrayList<>();
         if (ServiceSpecs.hasClusterIp(next)) {
-            String wanted = ServiceSpecs.clusterIp(next);
-            String had = before == null ? "" : ServiceSpecs.clusterIp(before);
-            if (wanted.isEmpty() || !wanted.equals(had)) {
-                requests.add(new AllocationRequest(CLUSTER_IPS, CLUSTER_IP, wanted));
+            List<IpFamily> families = ClusterIps.families(next);
+            // Validation has refused changes of the addresses that it has.
+            for (int i = before == null ? 0 : ClusterIps.of(before).size(); i < families.size(); i++) {
+                String path = i == 0 ? CLUSTER_IP : SECOND_IP;
+                requests.add(new AllocationRequest(
+                        clusterIps(families.get(i)), path, next.at(path).asText("")));
             }
         }
         if (ServiceSpecs.hasNodePorts(next)) {
@@ -230,15 +256,17 @@ public final class ServiceStrategy implements ResourceStrategy {
 
     @Override
     public void applyAllocations(ObjectNode next, Map<String, String> allocated) {
+        if (allocated.containsKey(CLUSTER_IP) || allocated.containsKey(SECOND_IP)) {
+            String primary =
+                    allocated.getOrDefault(CLUSTER_IP, next.at(CLUSTER_IP).asText());
+            ArrayNode all = Json.child(next, "spec").put("clusterIP", primary).putArray("clusterIPs");
+            all.add(primary);
+            Optional.ofNullable(allocated.get(SECOND_IP)).ifPresent(all::add);
+        }
         allocated.forEach((path, value) -> {
-            if (path.equals(CLUSTER_IP)) {
-                ObjectNode spec = Json.child(next, "spec");
-                spec.put("clusterIP", value).putArray("clusterIPs").add(value);
-            } else {
-                int last = path.lastIndexOf('/');
-                if (next.at(path.substring(0, last)) instanceof ObjectNode holder) {
-                    holder.put(path.substring(last + 1), Integer.parseInt(value));
-                }
+            int last = path.lastIndexOf('/');
+            if (path.endsWith("Port") && next.at(path.substring(0, last)) instanceof ObjectNode holder) {
+                holder.put(path.substring(last + 1), Integer.parseInt(value));
             }
         });
         if (!allocated.isEmpty() && ServiceSpecs.allocatesNodePorts(next)) {
@@ -251,9 +279,10 @@ public final class ServiceStrategy implements ResourceStrategy {
         JsonNode had = before.tree();
         JsonNode has = next == null ? Json.object() : next.tree();
         List<AllocationRequest> values = new ArrayList<>();
-        String address = ServiceSpecs.clusterIp(had);
-        if (!address.isEmpty() && !address.equals(ServiceSpecs.clusterIp(has))) {
-            values.add(new AllocationRequest(CLUSTER_IPS, CLUSTER_IP, address));
+        for (IpAddress address : ClusterIps.of(had)) {
+            if (!ClusterIps.of(has).contains(address)) {
+                values.add(new AllocationRequest(clusterIps(IpFamily.of(address)), CLUSTER_IP, address.toString()));
+            }
         }
         List<String> kept = ServiceSpecs.nodePorts(has);
         ServiceSpecs.nodePorts(had).stream()

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.HealthQuery;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
@@ -26,7 +28,8 @@ class ServiceAllocationRepairerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final NodePortRange NODE_PORTS = NodePortRange.parse("30000-30003");
     private static final ResourceKey WEB = new ResourceKey("services", "default", "web");
-    private static final ResourceKey CLAIM = ClusterIpAllocator.key("10.96.0.7");
+    private static final ResourceKey CLAIM = ClusterIpAllocator.key(IpAddress.parse("10.96.0.7"));
+    private static final ResourceKey SECOND = ClusterIpAllocator.key(IpAddress.parse("fd96::7"));
 
     private final ActorTestKit testKit = ActorTestKit.create();
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
@@ -35,8 +38,13 @@ class ServiceAllocationRepairerTest {
 
     @BeforeEach
     void begin() {
-        new ServiceAllocator(ClusterIpRange.parse("10.96.0.0/28"), NODE_PORTS, parts, new Random(1))
-                .allocate(WEB, List.of(new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.7")), false)
+        new ServiceAllocator(
+                        new ServiceRanges(ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/28"), () -> cluster),
+                        NODE_PORTS,
+                        parts,
+                        new Random(1))
+                .allocate(
+                        WEB, List.of(new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.96.0.7")), false)
                 .toCompletableFuture()
                 .join();
         cluster.create((ObjectNode) Json.read("""
@@ -62,6 +70,20 @@ class ServiceAllocationRepairerTest {
         await().atMost(TIMEOUT).until(() -> cluster.find(CLAIM).isPresent());
         assertThat(cluster.existing(CLAIM).header().uid()).isNotEqualTo(first);
         assertThat(ClusterIpAllocator.owner(cluster.existing(CLAIM).tree())).isEqualTo(WEB);
+    }
+
+    @Test
+    void aSecondAddressIsClaimedAndFreedByItself() {
+        cluster.edit(
+                WEB,
+                web -> Json.child(web, "spec")
+                        .putArray("clusterIPs")
+                        .add("10.96.0.7")
+                        .add("fd96::7"));
+        await().atMost(TIMEOUT).until(() -> cluster.find(SECOND).isPresent());
+        cluster.edit(WEB, web -> Json.child(web, "spec").putArray("clusterIPs").add("10.96.0.7"));
+        await().atMost(TIMEOUT).until(() -> cluster.find(SECOND).isEmpty());
+        assertThat(cluster.find(CLAIM)).isPresent();
     }
 
     @Test

@@ -3,8 +3,12 @@ package dev.troupe.service.allocator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.resource.plan.AllocationRequest;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
@@ -15,15 +19,17 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ServiceAllocatorTest {
-    private static final AllocationRequest ANY_ADDRESS = new AllocationRequest("cluster-ips", "/spec/clusterIP", "");
+    private static final AllocationRequest ANY_ADDRESS =
+            new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "");
     private static final AllocationRequest ANY_PORT = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "");
 
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
     private final ServiceAllocator allocator = new ServiceAllocator(
-            ClusterIpRange.parse("10.96.0.0/28"),
+            new ServiceRanges(ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/28,fd96::/64"), () -> cluster),
             NodePortRange.parse("30000-30003"),
             new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system()),
             new Random(1));
@@ -59,15 +65,15 @@ class ServiceAllocatorTest {
 
     @Test
     void refusesInKubernetesWords() {
-        AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
+        AllocationRequest address = new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.96.0.5");
         allocate("first", false, address);
         assertThat(allocate("first", false, address)).containsValue("10.96.0.5");
         assertThatThrownBy(() -> allocate("second", false, address))
                 .hasMessageContaining("Service \"second\" is invalid: spec.clusterIPs: Invalid value: [\"10.96.0.5\"]:"
                         + " failed to allocate IP 10.96.0.5: provided IP is already allocated");
-        assertThatThrownBy(() ->
-                        allocate("second", false, new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.97.0.1")))
-                .hasMessageContaining("The range of valid IPs is 10.96.0.0/28");
+        assertThatThrownBy(() -> allocate(
+                        "second", false, new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.97.0.1")))
+                .hasMessageContaining("the provided network does not match the current range");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/1/nodePort", "30002");
         allocate("first", false, port);
         assertThatThrownBy(() -> allocate("second", false, port))
@@ -81,7 +87,7 @@ class ServiceAllocatorTest {
 
     @Test
     void onlyTheOwnerReleasesItsValues() {
-        AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
+        AllocationRequest address = new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.96.0.5");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
         allocate("a", false, address, port);
         allocator
@@ -99,15 +105,52 @@ class ServiceAllocatorTest {
 
     @Test
     void aRefusedAddressLeavesThePortsFree() {
-        AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.97.0.1");
+        AllocationRequest address = new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.97.0.1");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
-        assertThatThrownBy(() -> allocate("a", false, address, port)).hasMessageContaining("valid range");
+        assertThatThrownBy(() -> allocate("a", false, address, port)).hasMessageContaining("current range");
         assertThat(allocate("b", false, port)).containsValue("30002");
     }
 
     @Test
+    void aFurtherRangeServesWhenTheFirstIsFull() {
+        cluster.create((ObjectNode) Json.read("""
+                {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "more"},
+                 "spec": {"cidrs": ["10.97.0.0/26"]}}"""));
+        List<String> addresses = IntStream.range(0, 14 + 62)
+                .mapToObj(i -> allocate("s" + i, false, ANY_ADDRESS).get("/spec/clusterIP"))
+                .toList();
+        assertThat(addresses).doesNotHaveDuplicates().doesNotContain("10.97.0.0", "10.97.0.63");
+        assertThat(addresses.subList(0, 14)).allMatch(address -> address.startsWith("10.96.0."));
+        assertThat(addresses.subList(60, 76))
+                .as("the lower part comes last")
+                .startsWith("10.97.0.16")
+                .endsWith("10.97.0.1");
+        assertThatThrownBy(() -> allocate("late", false, ANY_ADDRESS))
+                .hasMessageContaining("failed to allocate a serviceIP for Service \"late\": range is full");
+    }
+
+    @Test
+    void anIpv6AddressIsClaimedUnderItsCanonicalName() {
+        allocate("a", false, ipv6("FD96:0::0A"));
+        assertThat(cluster.existing(ClusterIpAllocator.key(IpAddress.parse("fd96::a")))
+                        .header()
+                        .labels())
+                .containsEntry("ipaddress.kubernetes.io/ip-family", "IPv6");
+        AllocationRequest first = new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.96.0.5");
+        assertThatThrownBy(() -> allocate("b", false, first, ipv6("fd96::a")))
+                .hasMessageContaining("already allocated");
+        Map<String, String> both = allocate("c", false, first, ipv6(""));
+        assertThat(both).as("the refusal has freed it").containsValue("10.96.0.5");
+        assertThat(both.get("/spec/clusterIPs/1")).startsWith("fd96::");
+    }
+
+    private static AllocationRequest ipv6(String wanted) {
+        return new AllocationRequest("cluster-ips/IPv6", "/spec/clusterIPs/1", wanted);
+    }
+
+    @Test
     void aDryRunTakesNothing() {
-        AllocationRequest address = new AllocationRequest("cluster-ips", "/spec/clusterIP", "10.96.0.5");
+        AllocationRequest address = new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", "10.96.0.5");
         AllocationRequest port = new AllocationRequest("node-ports", "/spec/ports/0/nodePort", "30002");
         allocate("a", true, address, port);
         assertThat(allocate("b", false, address, port)).containsValues("10.96.0.5", "30002");
@@ -115,8 +158,6 @@ class ServiceAllocatorTest {
 
     @Test
     void refusesRangesThatAreNone() {
-        assertThatThrownBy(() -> ClusterIpRange.parse("10.96.0.1/28")).hasMessageContaining("10.96.0.1");
-        assertThatThrownBy(() -> ClusterIpRange.parse("10.96.0.0")).hasMessageContaining("10.96.0.0");
         assertThatThrownBy(() -> NodePortRange.parse("40000-30000")).hasMessageContaining("40000");
         assertThatThrownBy(() -> NodePortRange.parse("30000")).hasMessageContaining("30000");
     }

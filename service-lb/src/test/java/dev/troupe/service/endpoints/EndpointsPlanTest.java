@@ -101,6 +101,43 @@ class EndpointsPlanTest {
     }
 
     @Test
+    void eachFamilyHasItsSlicesAndEndpointsHaveThePrimaryOne() {
+        ObjectNode both = pod("a", "10.17.1.2", true, 8080);
+        Json.child(both, "status").set("podIPs", Json.read("[{\"ip\": \"10.17.1.2\"}, {\"ip\": \"fd17::2\"}]"));
+        List<ObjectNode> pods = List.of(both, pod("older", "10.17.1.3", true, 8080));
+        JsonNode dual = service("\"ipFamilies\": [\"IPv6\", \"IPv4\"],");
+
+        EndpointsPlan plan = plan(dual, pods);
+
+        assertThat(addresses(plan)).containsExactly("IPv6 [[\"fd17::2\"]]", "IPv4 [[\"10.17.1.2\"], [\"10.17.1.3\"]]");
+        assertThat(plan.endpoints().findValuesAsText("ip")).containsExactly("fd17::2");
+        assertThat(plan.slices().getLast())
+                .as("a Service that gains a family keeps its slice")
+                .isEqualTo(plan(service(""), pods).slices().getFirst());
+        assertThat(plan.slices())
+                .extracting(slice -> slice.at("/metadata/name"))
+                .doesNotHaveDuplicates();
+        assertThat(addresses(plan(dual, List.of()))).containsExactly("IPv6 []", "IPv4 []");
+    }
+
+    @Test
+    void mirroredAddressesAndThoseOfTheApiAreSortedByFamily() {
+        JsonNode endpoints = Json.read("""
+                {"subsets": [{"addresses": [{"ip": "192.0.2.1"}, {"ip": "2001:DB8::1"}], "ports": [{"port": 80}]}]}""");
+        assertThat(addresses(EndpointsPlan.mirror(service(""), endpoints)))
+                .containsExactly("IPv4 [[\"192.0.2.1\"]]", "IPv6 [[\"2001:db8::1\"]]");
+        JsonNode api = service("\"ipFamilies\": [\"IPv6\"],");
+        assertThat(addresses(EndpointsPlan.ofAddresses(api, List.of("192.0.2.1", "2001:db8::1"), 6443)))
+                .containsExactly("IPv6 [[\"2001:db8::1\"]]");
+    }
+
+    private static List<String> addresses(EndpointsPlan plan) {
+        return plan.slices().stream()
+                .map(slice -> Json.text(slice, "addressType") + " " + slice.findValues("addresses"))
+                .toList();
+    }
+
+    @Test
     void aServiceWithoutPodsHasAnEmptySlice() {
         EndpointsPlan plan = plan(service(""), List.of());
         assertThat(plan.slices()).hasSize(1);

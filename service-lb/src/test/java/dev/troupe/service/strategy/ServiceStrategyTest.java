@@ -6,17 +6,25 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.resource.plan.AllocationRequest;
+import dev.troupe.service.allocator.ServiceRanges;
+import dev.troupe.testkit.InMemoryCluster;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ServiceStrategyTest {
-    private final ServiceStrategy strategy = new ServiceStrategy(() -> {
-        throw new AssertionError("nothing is claimed here");
-    });
+    private final ServiceStrategy strategy = new ServiceStrategy(
+            () -> {
+                throw new AssertionError("nothing is claimed here");
+            },
+            new ServiceRanges(
+                    ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"),
+                    () -> new InMemoryCluster(InstantSource.system())));
 
     private static ObjectNode service(String spec) {
         return (ObjectNode) Json.read("{\"spec\": " + spec + "}");
@@ -35,7 +43,7 @@ class ServiceStrategyTest {
         strategy.prepareCreate(service, Instant.EPOCH);
         assertThat(strategy.allocationRequests(null, service))
                 .containsExactly(
-                        new AllocationRequest("cluster-ips", "/spec/clusterIP", ""),
+                        new AllocationRequest("cluster-ips/IPv4", "/spec/clusterIP", ""),
                         new AllocationRequest("node-ports", "/spec/ports/0/nodePort", ""),
                         new AllocationRequest("node-ports", "/spec/ports/1/nodePort", "30081"));
         strategy.applyAllocations(service, Map.of("/spec/clusterIP", "10.96.1.2", "/spec/ports/0/nodePort", "30099"));

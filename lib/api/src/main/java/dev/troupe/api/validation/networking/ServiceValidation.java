@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Validates Services. The allocators check whether addresses and ports are free. */
+/** Validates Services. Their strategy checks which IP families the cluster has, and whether addresses and ports are free. */
 public final class ServiceValidation implements KindValidation {
     private static final List<String> TYPES = List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
     private static final List<String> PROTOCOLS = List.of("SCTP", "TCP", "UDP");
@@ -49,9 +49,9 @@ public final class ServiceValidation implements KindValidation {
         ports(spec, type, errors);
         LabelRules.labels(spec, "selector", Path.SPEC.child("selector"), errors);
         affinity(spec, errors);
-        clusterIps(spec, type, headless, errors);
-        if (!externalName && !(headless && Fields.object(spec, "selector").isEmpty())) {
-            families(spec, errors);
+        if (headless && (type.equals("NodePort") || type.equals("LoadBalancer"))) {
+            errors.invalid(
+                    Path.SPEC.child("clusterIPs").index(0), NONE, "may not be set to 'None' for " + type + " services");
         }
         policies(spec, type, errors);
         outside(spec, type, errors);
@@ -117,9 +117,6 @@ public final class ServiceValidation implements KindValidation {
         } else {
             errors.invalid(
                     path, name, Names.dnsSubdomain(name.endsWith(".") ? name.substring(0, name.length() - 1) : name));
-        }
-        if (!Fields.text(spec, "clusterIP").isEmpty()) {
-            errors.forbidden(Path.SPEC.child("clusterIPs"), "may not be set for ExternalName services");
         }
     }
 
@@ -205,46 +202,6 @@ public final class ServiceValidation implements KindValidation {
         }
     }
 
-    private static void clusterIps(JsonNode spec, String type, boolean headless, Errors errors) {
-        Path path = Path.SPEC.child("clusterIPs");
-        String first = Fields.text(spec, "clusterIP");
-        if (headless && (type.equals("NodePort") || type.equals("LoadBalancer"))) {
-            errors.invalid(path.index(0), NONE, "may not be set to 'None' for " + type + " services");
-        } else if (!first.isEmpty() && !headless) {
-            Addresses.ip(first, path.index(0), errors);
-        }
-        JsonNode all = Fields.list(spec, "clusterIPs");
-        for (int i = 1; i < all.size(); i++) {
-            Addresses.ip(Fields.text(all.get(i)), path.index(i), errors);
-        }
-    }
-
-    /** Clusters have one IP family; headless Services without a selector may list others. */
-    private static void families(JsonNode spec, Errors errors) {
-        String policy = Fields.text(spec, "ipFamilyPolicy");
-        if (policy.equals("RequireDualStack")) {
-            errors.invalid(
-                    Path.SPEC.child("ipFamilyPolicy"),
-                    policy,
-                    "this cluster is not configured for dual-stack services");
-        }
-        JsonNode families = Fields.list(spec, "ipFamilies");
-        for (int i = 0; i < families.size(); i++) {
-            String family = Fields.text(families.get(i));
-            if (!family.equals("IPv4")) {
-                errors.invalid(Path.SPEC.child("ipFamilies").index(i), family, "not configured on this cluster");
-            }
-        }
-    }
-
-    /** Checks the two fields that contain the address. */
-    private static void sameAddress(JsonNode spec, Errors errors) {
-        JsonNode all = Fields.list(spec, "clusterIPs");
-        if (!all.isEmpty() && !Fields.text(all.get(0)).equals(Fields.text(spec, "clusterIP"))) {
-            errors.invalid(Path.SPEC.child("clusterIPs"), all, "first value must match `clusterIP`");
-        }
-    }
-
     @Override
     public void status(ObjectNode old, ObjectNode next, Errors errors) {
         boolean balanced = Fields.text(Fields.object(next, "spec"), "type").equals("LoadBalancer");
@@ -253,7 +210,7 @@ public final class ServiceValidation implements KindValidation {
 
     @Override
     public void create(ObjectNode object, Errors errors) {
-        sameAddress(Fields.object(object, "spec"), errors);
+        ClusterIpRules.create(Fields.object(object, "spec"), errors);
         annotatedSources(object, errors);
     }
 
@@ -286,20 +243,7 @@ public final class ServiceValidation implements KindValidation {
                 || !Fields.text(before, "type").equals(Fields.text(after, "type"))) {
             annotatedSources(next, errors);
         }
-        boolean had = !Fields.text(before, "type").equals("ExternalName")
-                && !Fields.text(before, "clusterIP").isEmpty();
-        boolean has = !Fields.text(after, "type").equals("ExternalName");
-        boolean changed = !Fields.text(before, "clusterIP").equals(Fields.text(after, "clusterIP"));
-        JsonNode all = Fields.list(after, "clusterIPs");
-        // A client that changes only one of the two fields means both.
-        boolean alone = changed && all.equals(Fields.list(before, "clusterIPs"));
-        if (!alone) {
-            sameAddress(after, errors);
-        }
-        if (had && has && changed) {
-            JsonNode asked = alone ? Json.array().add(Fields.text(after, "clusterIP")) : all;
-            errors.invalid(Path.SPEC.child("clusterIPs").index(0), asked, "may not change once set");
-        }
+        ClusterIpRules.update(before, after, errors);
         boolean balanced = Fields.text(before, "type").equals("LoadBalancer")
                 && Fields.text(after, "type").equals("LoadBalancer");
         String kept = Fields.text(before, "loadBalancerClass");

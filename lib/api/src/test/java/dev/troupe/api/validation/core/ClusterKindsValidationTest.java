@@ -30,10 +30,22 @@ class ClusterKindsValidationTest {
         assertThat(create(object(range.formatted("[]"))))
                 .containsExactly("spec.cidrs: Required value: at least one CIDR required");
         assertThat(create(object(range.formatted("[10.96.0.0]"))))
-                .containsExactly("spec.cidrs[0]: Invalid value: \"10.96.0.0\": must be a valid CIDR value of IPv4,"
-                        + " (e.g. 10.9.8.0/24)");
+                .containsExactly("spec.cidrs[0]: Invalid value: \"10.96.0.0\": must be a valid CIDR value,"
+                        + " (e.g. 10.9.8.0/24 or 2001:db8::/64)");
         assertThat(update(object(range.formatted("[10.96.0.0/12]")), object(range.formatted("[10.97.0.0/16]"))))
-                .containsExactly("spec.cidrs: Invalid value: [\"10.97.0.0/16\"]: field is immutable");
+                .containsExactly("spec.cidrs[0]: Invalid value: \"10.97.0.0/16\": field is immutable");
+        ObjectNode single = object(range.formatted("[10.96.0.0/12]"));
+        ObjectNode both = object(range.formatted("[10.96.0.0/12, 'fd96::/112']"));
+        assertThat(update(single, both)).isEmpty();
+        assertThat(update(both, single))
+                .containsExactly("spec.cidrs: Invalid value: [\"10.96.0.0/12\"]: field is immutable");
+        assertThat(update(single, object(range.formatted("[10.96.0.0/12, 10.0.0.0/24]"))))
+                .singleElement()
+                .asString()
+                .contains("may specify no more than one IP for each IP family");
+        assertThat(create(object(range.formatted("['FD96::/112']"))))
+                .containsExactly("spec.cidrs[0]: Invalid value: \"FD96::/112\": must be in canonical form"
+                        + " (\"fd96::/112\")");
     }
 
     @Test

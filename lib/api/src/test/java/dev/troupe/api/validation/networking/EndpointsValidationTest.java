@@ -60,7 +60,6 @@ final class EndpointsValidationTest {
     void aServiceKeepsItsAddress() {
         ObjectNode old = service("10.96.0.5", "[10.96.0.5]");
         String refused = "spec.clusterIPs[0]: Invalid value: [\"10.96.0.77\"]: may not change once set";
-        assertThat(update(old, service("10.96.0.77", "[10.96.0.5]"))).containsExactly(refused);
         assertThat(update(old, service("10.96.0.77", "[10.96.0.77]"))).containsExactly(refused);
         assertThat(update(old, service("10.96.0.5", "[10.96.0.77]")))
                 .singleElement()
@@ -74,19 +73,6 @@ final class EndpointsValidationTest {
 
     private static List<String> service(String spec) {
         return create(object("{kind: Service, metadata: {name: a, namespace: b}, spec: {" + spec + "}}"));
-    }
-
-    @Test
-    void aServiceHasAddressesOfTheClustersFamily() {
-        assertThat(service("ipFamilies: [IPv4], ipFamilyPolicy: PreferDualStack, ports: [{port: 80}]"))
-                .isEmpty();
-        assertThat(service("ipFamilies: [IPv6], ports: [{port: 80}]"))
-                .containsExactly("spec.ipFamilies[0]: Invalid value: \"IPv6\": not configured on this cluster");
-        assertThat(service("ipFamilyPolicy: RequireDualStack, ports: [{port: 80}]"))
-                .containsExactly("spec.ipFamilyPolicy: Invalid value: \"RequireDualStack\": this cluster is not"
-                        + " configured for dual-stack services");
-        assertThat(service("clusterIP: None, ipFamilies: [IPv6], ipFamilyPolicy: RequireDualStack"))
-                .isEmpty();
     }
 
     @Test

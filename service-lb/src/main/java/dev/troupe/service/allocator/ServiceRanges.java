@@ -1,0 +1,90 @@
+package dev.troupe.service.allocator;
+
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.NetworkChange;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.plan.ServiceCidr;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/** The ranges of Services' addresses as they are now: the cluster's own, and those of further ServiceCIDRs. */
+public final class ServiceRanges {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(ServiceRanges.class), "service-ranges");
+
+    private final ClusterNetwork settings;
+    private final Supplier<ChangeFeed> feed;
+
+    /** @param feed requested with the first question */
+    public ServiceRanges(ClusterNetwork settings, Supplier<ChangeFeed> feed) {
+        this.settings = settings;
+        this.feed = feed;
+    }
+
+    /** The cluster's own ranges. They decide which families Services can have; further ServiceCIDRs add none. */
+    public IpRanges own() {
+        return network().services();
+    }
+
+    private ClusterNetwork network() {
+        try {
+            ClusterNetwork changed = feed.get()
+                    .find(ClusterNetwork.CONFIG_MAP)
+                    .map(map -> NetworkChange.ofConfigMap(map.tree()))
+                    .orElse(settings);
+            settings.requireSuccessor(changed);
+            return changed;
+        } catch (IllegalArgumentException e) {
+            FAILURES.warn("use", ClusterNetwork.CONFIG_MAP, e);
+            return settings;
+        }
+    }
+
+    /** The ranges of a family from which Services get addresses, the cluster's own first. */
+    List<ClusterIpRange> open(IpFamily family) {
+        Stream<IpNetwork> further = objects(Resources.SERVICE_CIDRS)
+                .map(StoredObject::tree)
+                .filter(ServiceCidr::isOpen)
+                .flatMap(range -> ServiceCidr.networks(range).stream());
+        return Stream.concat(own().networks().stream(), further)
+                .filter(network -> IpFamily.of(network) == family)
+                .distinct()
+                .map(ClusterIpRange::new)
+                .toList();
+    }
+
+    /** Whether a Service can get this address, if it is free. */
+    boolean isOpen(IpAddress address) {
+        return open(IpFamily.of(address)).stream().anyMatch(range -> range.contains(address));
+    }
+
+    /** Why Services must not have the addresses of a network: their rules would take the packets of pods or nodes. */
+    public Optional<String> conflict(IpNetwork network) {
+        Stream<String> withPods = network().pods().networks().stream()
+                .filter(network::overlaps)
+                .map(range -> "must not overlap the pod network " + range);
+        Stream<String> withNodes = objects(Resources.NODES)
+                .flatMap(node -> node.asNode().status().internalIPs().stream()
+                        .filter(address -> IpAddress.read(address)
+                                .filter(network::contains)
+                                .isPresent())
+                        .map(address -> "must not contain the address " + address + " of the node "
+                                + node.key().name()));
+        return Stream.concat(withPods, withNodes).findFirst();
+    }
+
+    private Stream<StoredObject> objects(String resource) {
+        return feed.get().list(FeedFilter.of(resource)).objects().stream();
+    }
+}
