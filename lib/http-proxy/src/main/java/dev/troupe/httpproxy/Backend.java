@@ -5,8 +5,9 @@ package dev.troupe.httpproxy;
  *
  * @param host its address
  * @param protocol that it uses
+ * @param name the DNS name that has led to the address, which TLS requests; empty for none
  */
-public record Backend(String host, int port, Protocol protocol) {
+public record Backend(String host, int port, Protocol protocol, String name) {
     private static final int MAX_PORT = 65_535;
 
     /** The protocol of a server. */
@@ -25,13 +26,18 @@ public record Backend(String host, int port, Protocol protocol) {
         }
     }
 
-    /** {@code host:port}, as in URLs. */
-    public String authority() {
-        return urlHost() + ':' + port;
+    /** One that is known by its address. */
+    public Backend(String host, int port, Protocol protocol) {
+        this(host, port, protocol, "");
     }
 
-    /** An IPv6 address in brackets, without which Vert.x refuses it as the host of a request. */
-    String urlHost() {
+    /** {@code host:port}, as in URLs. */
+    public String authority() {
+        return bracketed() + ':' + port;
+    }
+
+    /** The host as in URLs. */
+    String bracketed() {
         return host.indexOf(':') < 0 ? host : '[' + host + ']';
     }
 }

@@ -1,9 +1,12 @@
 package dev.troupe.httpproxy;
 
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.HostAndPort;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +28,11 @@ public final class HopByHopHeaders {
 
     private HopByHopHeaders() {}
 
+    /** Whether a name in lower case is always one of them. */
+    static boolean has(String name) {
+        return HOP_BY_HOP.contains(name);
+    }
+
     /** Adds the end-to-end headers of {@code from} to {@code to}. */
     static void copy(MultiMap from, MultiMap to) {
         Set<String> named = named(from);
@@ -40,6 +48,18 @@ public final class HopByHopHeaders {
     static void copyTrailers(HttpClientResponse answer, HttpServerResponse out) {
         if (!answer.trailers().isEmpty()) {
             copy(answer.trailers(), out.trailers());
+        }
+    }
+
+    /** HTTP/2 has its own field for the host, and allows only this header for one connection (RFC 9113, 8.2.2). */
+    static void fitForHttp2(HttpServerRequest front, HttpClientRequest request) {
+        String host = request.headers().get(HttpHeaders.HOST);
+        HostAndPort authority = host == null ? null : HostAndPort.parseAuthority(host, -1);
+        if (authority != null) {
+            request.authority(authority).headers().remove(HttpHeaders.HOST);
+        }
+        if (front.headers().contains("TE", "trailers", true)) {
+            request.putHeader("TE", "trailers");
         }
     }
 

@@ -10,9 +10,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.HostAndPort;
-import io.vertx.core.net.SocketAddress;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -73,18 +70,7 @@ final class ProxyExchange {
         Backend backend = passage.backends().get(next);
         next = (next + 1) % passage.backends().size();
         attempt++;
-        RequestOptions options = new RequestOptions()
-                .setHost(backend.urlHost())
-                .setPort(backend.port())
-                .setSsl(backend.protocol() == Backend.Protocol.HTTPS)
-                .setMethod(passage.method())
-                .setURI(passage.uri());
-        String name = relay.serverName();
-        if (name != null) {
-            options.setServer(SocketAddress.inetSocketAddress(backend.port(), backend.host()))
-                    .setHost(name);
-        }
-        relay.client(backend).request(options).onComplete(connected -> {
+        relay.client(backend).request(relay.options(backend, passage)).onComplete(connected -> {
             if (over) {
                 if (connected.succeeded()) {
                     connected.result().reset();
@@ -112,7 +98,7 @@ final class ProxyExchange {
         request.exceptionHandler(failure -> LOG.debug("a request to {} failed", backend.authority(), failure));
         request.headers().addAll(passage.headers());
         if (request.version() == HttpVersion.HTTP_2) {
-            fitForHttp2(request);
+            HopByHopHeaders.fitForHttp2(front, request);
         }
         if (upgrade) {
             request.putHeader(HttpHeaders.CONNECTION, "Upgrade").putHeader("Upgrade", front.getHeader("Upgrade"));
@@ -138,18 +124,6 @@ final class ProxyExchange {
             request.end();
         } else if (!upgrade) {
             pump(request);
-        }
-    }
-
-    /** HTTP/2 has its own field for the host, and allows only this header for one connection (RFC 9113, 8.2.2). */
-    private void fitForHttp2(HttpClientRequest request) {
-        String host = passage.headers().get(HttpHeaders.HOST);
-        HostAndPort authority = host == null ? null : HostAndPort.parseAuthority(host, NONE);
-        if (authority != null) {
-            request.authority(authority).headers().remove(HttpHeaders.HOST);
-        }
-        if (front.headers().contains("TE", "trailers", true)) {
-            request.putHeader("TE", "trailers");
         }
     }
 
@@ -195,7 +169,7 @@ final class ProxyExchange {
         front.endHandler(end -> {
             bodyEnded = true;
             if (back == request && !over) {
-                request.end();
+                RequestTrailers.end(front, request);
             }
         });
         front.resume();

@@ -1,15 +1,23 @@
 package dev.troupe.httpproxy;
 
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Forwards requests. A body is read no faster than the other side receives it, in both directions, so that none is
  * stored in memory. Each backend is contacted in its own protocol, whatever the client's is. The trailers of responses
- * are forwarded; Vert.x does not provide those of requests.
+ * are forwarded, and those of requests on connections that {@link RequestTrailers} has noticed.
  *
  * <p>If a backend does not accept a connection, the next one is tried. A request is sent again only if it has no body,
  * its method changes nothing (RFC 9110, 9.2.2), and the connection broke before a response began: the backend may just
@@ -68,6 +76,7 @@ public final class ReverseProxy {
                 .with(http1)
                 .with(new PoolOptions().setHttp1MaxSize(settings.maxConnections()))
                 .withConnectHandler(connection -> {
+                    acceptBareLineFeeds(connection);
                     Http1ReadThrottle.install(connection);
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })
@@ -83,6 +92,20 @@ public final class ReverseProxy {
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })
                 .build();
+    }
+
+    /**
+     * Some backends end the lines of a response's head with LF alone. The client gets them with CRLF, so the two cannot
+     * disagree on a message's end. Vert.x has no option for this; its decoder is replaced before it has read anything.
+     */
+    private static void acceptBareLineFeeds(HttpConnection connection) {
+        HttpDecoderConfig lenient = new HttpDecoderConfig()
+                .setMaxInitialLineLength(MAX_HEAD_BYTES)
+                .setMaxHeaderSize(MAX_HEAD_BYTES)
+                .setMaxChunkSize(CHUNK_BYTES)
+                .setStrictLineParsing(false);
+        ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
+        pipeline.replace("codec", "codec", new HttpClientCodec(lenient, false, false));
     }
 
     private static HttpClientOptions options(ProxySettings settings) {
@@ -144,10 +167,21 @@ public final class ReverseProxy {
         }
     }
 
-    /** The name of all backends in TLS; null for their addresses. */
-    @Nullable
-    String serverName() {
-        return serverName;
+    /** Where and how to send a request. */
+    RequestOptions options(Backend backend, ProxyRequest passage) {
+        boolean tls = backend.protocol() == Backend.Protocol.HTTPS;
+        RequestOptions options = new RequestOptions()
+                .setHost(backend.bracketed())
+                .setPort(backend.port())
+                .setSsl(tls)
+                .setMethod(passage.method())
+                .setURI(passage.uri());
+        boolean named = tls && !backend.name().isEmpty() && HostAndPort.parseAuthority(backend.name(), -1) != null;
+        String name = named ? backend.name() : serverName;
+        return name == null
+                ? options
+                : options.setServer(SocketAddress.inetSocketAddress(backend.port(), backend.host()))
+                        .setHost(name);
     }
 
     /** Closes the connections to backends; requests in progress fail. */

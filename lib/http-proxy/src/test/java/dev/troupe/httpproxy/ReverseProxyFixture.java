@@ -44,6 +44,7 @@ abstract class ReverseProxyFixture {
         ProxySettings settings = new ProxySettings(Duration.ofSeconds(5), answerTimeout, TIMEOUT, 100);
         ReverseProxy relay = new ReverseProxy(vertx, settings);
         server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+                .connectionHandler(RequestTrailers::notice)
                 .requestHandler(request -> pass(relay, request))
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()

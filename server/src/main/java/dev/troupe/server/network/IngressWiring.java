@@ -35,7 +35,8 @@ final class IngressWiring {
                 context.feed(),
                 context.events(),
                 context.taken(),
-                context.reachability());
+                context.reachability(),
+                ClusterAddresses.externalNames(context));
         context.system().systemActorOf(IngressProxy.create(parts), "ingress", Props.empty());
     }
 }

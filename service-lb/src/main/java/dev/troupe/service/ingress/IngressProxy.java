@@ -15,7 +15,9 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.service.ingress.adapter.BackendChooser;
 import dev.troupe.service.ingress.adapter.CertificateStore;
+import dev.troupe.service.ingress.adapter.ExternalNames;
 import dev.troupe.service.ingress.adapter.IngressServer;
 import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.HostNetworkPorts;
@@ -66,6 +68,7 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
 
     private final HostNetworkPorts nodePods = new HostNetworkPorts();
     private Set<PeerMachine> unreachable = Set.of();
+    private List<String> addresses = List.of();
     private @Nullable IngressServer server;
 
     /** Messages of this actor. */
@@ -87,6 +90,7 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
      * @param events for Ingresses whose Secrets cannot be used
      * @param taken receives ports that others use
      * @param reachability tells which machines' endpoints to avoid
+     * @param names resolves those of ExternalName Services
      */
     public record Parts(
             IngressSettings settings,
@@ -97,7 +101,8 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
             ChangeFeed feed,
             EventRecorder events,
             TakenPorts taken,
-            Reachability reachability) {}
+            Reachability reachability,
+            ExternalNames names) {}
 
     /** Creates an actor that restarts with a back-off after a failure. */
     public static Behavior<Command> create(Parts parts) {
@@ -117,6 +122,7 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
                 parts.feed(),
                 List.of(
                         FeedFilter.of(Resources.PODS).onNode(parts.node()),
+                        FeedFilter.of(Resources.NODES).named(parts.node()),
                         FeedFilter.of(Resources.INGRESS_CLASSES),
                         FeedFilter.of(Resources.INGRESSES),
                         FeedFilter.of(Resources.SERVICES).matching(object -> named.containsKey(object.key())),
@@ -168,6 +174,8 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
                         .map(StoredObject::key)
                         .forEach(this::ingressChanged);
             case Resources.SECRETS -> secretChanged(key);
+            case Resources.NODES ->
+                addressesChanged(change.object().asNode().status().internalIPs());
             case Resources.PODS -> podChanged(change);
             case Resources.ENDPOINT_SLICES -> sliceChanged(change);
             default -> serviceChanged(key);
@@ -269,6 +277,19 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
         }
     }
 
+    private void addressesChanged(List<String> all) {
+        // The Node may still have a former address of the same family.
+        List<String> others = all.stream()
+                .filter(other -> other.contains(":") != parts.address().contains(":"))
+                .toList();
+        if (!others.equals(addresses)) {
+            addresses = others;
+            if (!served.isEmpty()) {
+                open();
+            }
+        }
+    }
+
     private void sliceChanged(Change change) {
         StoredObject slice = change.object();
         Map<ResourceKey, StoredObject> own = slices.get(serviceOf(slice));
@@ -348,12 +369,12 @@ public final class IngressProxy extends InformerBehavior<IngressProxy.Command> {
                     parts.settings(),
                     parts.address(),
                     routes,
-                    backends,
+                    new BackendChooser(backends, parts.names()),
                     new CertificateStore(routes, parts.certificatePem(), parts.keyPem()),
                     parts.taken(),
                     nodePods.wanted());
-        } else {
-            server.leave(nodePods.wanted());
         }
+        server.alsoAt(addresses);
+        server.leave(nodePods.wanted());
     }
 }

@@ -35,7 +35,7 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
 
     private final Controller.Context parts;
     private final ObjectWriter writer;
-    private final Map<String, String> addressOfNode = new HashMap<>();
+    private final Map<String, List<String>> addressesOfNode = new HashMap<>();
 
     /** Runs once in a cluster. */
     public static Behavior<ReconcileLoop.Message> create(Controller.Context parts) {
@@ -65,11 +65,11 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
     /** Whether the addresses of ready nodes have changed. */
     private boolean nodeChanged(Change change) {
         String name = change.object().key().name();
-        String address = change.type() == Change.Type.DELETED
-                ? ""
-                : IngressStatus.address(change.object().asNode());
-        String before = address.isEmpty() ? addressOfNode.remove(name) : addressOfNode.put(name, address);
-        return !address.equals(before == null ? "" : before);
+        List<String> now = change.type() == Change.Type.DELETED
+                ? List.of()
+                : IngressStatus.addresses(change.object().asNode());
+        List<String> before = now.isEmpty() ? addressesOfNode.remove(name) : addressesOfNode.put(name, now);
+        return !now.equals(before == null ? List.of() : before);
     }
 
     @Override
@@ -82,7 +82,9 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
         if (!IngressClasses.isOurs(tree, parts.feed())) {
             return ReconcileResult.nothing(); // another controller serves it, and writes its status
         }
-        ArrayNode wanted = IngressStatus.of(new TreeSet<>(addressOfNode.values()));
+        TreeSet<String> all = new TreeSet<>();
+        addressesOfNode.values().forEach(all::addAll);
+        ArrayNode wanted = IngressStatus.of(all);
         JsonNode present = tree.at("/status/loadBalancer/ingress");
         if (present.equals(wanted) || (wanted.isEmpty() && present.isMissingNode())) {
             return ReconcileResult.nothing();

@@ -12,6 +12,7 @@ import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.service.ingress.adapter.ExternalNames;
 import dev.troupe.testkit.FreePorts;
 import dev.troupe.testkit.InMemoryCluster;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -87,7 +89,8 @@ final class IngressProxyTest {
                 cluster,
                 this::record,
                 taken,
-                new Reachability(NodeLease.FOREVER, cluster::catchUp, machine -> true))));
+                new Reachability(NodeLease.FOREVER, cluster::catchUp, machine -> true),
+                new ExternalNames(name -> List.of(), () -> address -> Optional.empty(), Runnable::run))));
         cluster.create(object("networking.k8s.io/v1", "IngressClass", "", "ours", """
             {"spec": {"controller": "troupe.dev/ingress"}}\
             """));

@@ -1,11 +1,10 @@
 package dev.troupe.service.ingress.adapter;
 
-import dev.troupe.httpproxy.Backend;
+import dev.troupe.api.IpAddress;
 import dev.troupe.httpproxy.HopByHopHeaders;
 import dev.troupe.httpproxy.ProxyFailure;
 import dev.troupe.httpproxy.ProxyRequest;
 import dev.troupe.httpproxy.ReverseProxy;
-import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.RequestPath;
 import dev.troupe.service.ingress.plan.RoutingTable;
 import dev.troupe.service.ingress.plan.ServiceBackendRef;
@@ -13,17 +12,13 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
-import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** Forwards each request to a pod, or answers with an error. */
 public final class IngressHandler {
     private static final int NOT_FOUND = 404;
     private static final int BAD_GATEWAY = 502;
-    private static final int UNAVAILABLE = 503;
     private static final int GATEWAY_TIMEOUT = 504;
-    private static final int MOST_TRIED = 3;
     private static final CharSequence FORWARDED = HttpHeaders.createOptimized("Forwarded");
     private static final CharSequence HOST = HttpHeaders.createOptimized("Host");
     private static final CharSequence FORWARDED_HOST = HttpHeaders.createOptimized("X-Forwarded-Host");
@@ -33,10 +28,10 @@ public final class IngressHandler {
     private static final CharSequence FORWARDED_PORT = HttpHeaders.createOptimized("X-Forwarded-Port");
 
     private final RoutingTable routes;
-    private final BackendTable backends;
+    private final BackendChooser backends;
     private final ReverseProxy relay;
 
-    IngressHandler(RoutingTable routes, BackendTable backends, ReverseProxy relay) {
+    IngressHandler(RoutingTable routes, BackendChooser backends, ReverseProxy relay) {
         this.routes = routes;
         this.backends = backends;
         this.relay = relay;
@@ -51,20 +46,21 @@ public final class IngressHandler {
             answer(request, NOT_FOUND, "no Ingress covers this host and path");
             return;
         }
-        List<Backend> all = backends.find(target);
-        if (all.isEmpty()) {
-            answer(request, UNAVAILABLE, "no pod is ready to serve this");
-            return;
-        }
-        relay.pass(
+        MultiMap headers = headers(request);
+        backends.choose(
+                target,
                 request,
-                new ProxyRequest(
-                        request.method(),
-                        request.uri(),
-                        headers(request),
-                        BackendTable.choose(all, ThreadLocalRandom.current().nextInt(), MOST_TRIED),
-                        headers -> {},
-                        failure -> refuse(request, failure)));
+                headers,
+                chosen -> relay.pass(
+                        request,
+                        new ProxyRequest(
+                                request.method(),
+                                request.uri(),
+                                headers,
+                                chosen,
+                                answered -> {},
+                                failure -> refuse(request, failure))),
+                (status, why) -> answer(request, status, why));
     }
 
     /** The host that the client requests, in lower case; empty if it names none. */
@@ -72,6 +68,13 @@ public final class IngressHandler {
         HostAndPort authority = request.authority();
         String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    }
+
+    /** Java writes all zeros of an IPv6 address. */
+    private static String shortened(String address) {
+        return address.indexOf(':') < 0
+                ? address
+                : IpAddress.read(address).map(IpAddress::toString).orElse(address);
     }
 
     /** The client's headers, without those about other clients or proxies before it, which are not trusted. */
@@ -83,7 +86,7 @@ public final class IngressHandler {
         if (authority != null) {
             headers.set(HOST, authority.toString()).set(FORWARDED_HOST, authority.toString());
         }
-        String client = request.remoteAddress().hostAddress();
+        String client = shortened(request.remoteAddress().hostAddress());
         return headers.set(FORWARDED_FOR, client)
                 .set(REAL_IP, client)
                 .set(FORWARDED_PROTO, request.isSSL() ? "https" : "http")

@@ -4,6 +4,7 @@ import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.httpproxy.Http2WritabilityWatchdog;
 import dev.troupe.httpproxy.IdleConnectionLimiter;
 import dev.troupe.httpproxy.ProxySettings;
+import dev.troupe.httpproxy.RequestTrailers;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.httpproxy.TcpKeepAlive;
 import dev.troupe.service.ingress.IngressSettings;
@@ -89,6 +90,7 @@ public final class IngressLoop {
                 .runOnContext(begun -> vertx.createHttpServer(options)
                         .connectionHandler(connection -> {
                             TcpKeepAlive.notice(connection);
+                            RequestTrailers.notice(connection);
                             Http2WritabilityWatchdog.watch(connection);
                             clients.opened(connection);
                         })

@@ -5,12 +5,10 @@ import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.httpproxy.TlsSuites;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.ingress.IngressSettings;
-import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.RoutingTable;
 import io.netty.handler.ssl.OpenSsl;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.internal.VertxInternal;
@@ -18,15 +16,18 @@ import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
 import java.security.GeneralSecurityException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens on the node's address, with and without TLS. */
+/** Listens on the node's addresses, with and without TLS. */
 public final class IngressServer {
     private static final Logger LOG = LoggerFactory.getLogger(IngressServer.class);
     private static final int MAX_HEAD_BYTES = 64 * 1024;
@@ -36,8 +37,14 @@ public final class IngressServer {
     private final String address;
     private final CertificateStore certificates;
     private final Vertx vertx;
-    private final IngressPort http;
-    private final IngressPort https;
+    private final List<IngressLoop> loops;
+    private final TakenPorts taken;
+    private final Ports first;
+
+    /** By address, with those of {@link #first}; also read on event loops. */
+    private final Map<String, Ports> ports = new ConcurrentHashMap<>();
+
+    private record Ports(IngressPort http, IngressPort https) {}
 
     /** How many renewals of certificates were requested since the current one began, including itself. */
     private final AtomicInteger renewals = new AtomicInteger();
@@ -51,7 +58,7 @@ public final class IngressServer {
             IngressSettings settings,
             String address,
             RoutingTable routes,
-            BackendTable backends,
+            BackendChooser backends,
             CertificateStore certificates,
             TakenPorts taken,
             Map<Integer, String> pods) {
@@ -59,14 +66,37 @@ public final class IngressServer {
         this.address = address;
         this.certificates = certificates;
         this.vertx = EventLoops.start(settings.eventLoops());
-        List<IngressLoop> loops = IngressLoop.all(
+        this.taken = taken;
+        this.loops = IngressLoop.all(
                 (VertxInternal) vertx, settings, relay -> new IngressHandler(routes, backends, relay)::handle);
-        // Servers share a free port only if they request the same negative one.
-        HttpServerOptions plain = options().setPort(settings.httpPort() == 0 ? -1 : settings.httpPort());
-        HttpServerOptions secure = secure(options().setPort(settings.httpsPort() == 0 ? -2 : settings.httpsPort()));
-        this.http = new IngressPort("Ingress", vertx, loops, plain, taken, () -> {});
-        this.https = new IngressPort("Ingress", vertx, loops, secure, taken, () -> {});
+        this.first = portsAt(address);
+        ports.put(address, first);
         leave(pods);
+    }
+
+    private Ports portsAt(String host) {
+        // Servers share a free port only if they request the same negative one.
+        HttpServerOptions plain = options(host).setPort(settings.httpPort() == 0 ? -1 : settings.httpPort());
+        HttpServerOptions secure = secure(options(host).setPort(settings.httpsPort() == 0 ? -2 : settings.httpsPort()));
+        return new Ports(
+                new IngressPort("Ingress", vertx, loops, plain, taken, () -> {}),
+                new IngressPort("Ingress", vertx, loops, secure, taken, () -> {}));
+    }
+
+    /** Sets the node's addresses besides the first one. Ports at new ones open with the next {@link #leave}. */
+    public void alsoAt(Collection<String> addresses) {
+        ports.forEach((host, open) -> {
+            if (!host.equals(address) && !addresses.contains(host)) {
+                ports.remove(host);
+                open.http().rest();
+                open.https().rest();
+            }
+        });
+        addresses.forEach(host -> ports.computeIfAbsent(host, this::portsAt));
+    }
+
+    private Stream<IngressPort> allPorts() {
+        return ports.values().stream().flatMap(open -> Stream.of(open.http(), open.https()));
     }
 
     private HttpServerOptions options() {
@@ -113,14 +143,15 @@ public final class IngressServer {
      * @param wanted the pods' names by port number
      */
     public void leave(Map<Integer, String> wanted) {
-        leave(http, wanted.get(settings.httpPort()));
-        leave(https, wanted.get(settings.httpsPort()));
+        for (Ports open : ports.values()) {
+            leave(open.http(), wanted.get(settings.httpPort()));
+            leave(open.https(), wanted.get(settings.httpsPort()));
+        }
     }
 
     /** Closes the ports, until {@link #leave} opens them again: there is no Ingress. */
     public void rest() {
-        http.rest();
-        https.rest();
+        allPorts().forEach(IngressPort::rest);
     }
 
     private static void leave(IngressPort port, @Nullable String pod) {
@@ -133,7 +164,7 @@ public final class IngressServer {
 
     /** The port for HTTPS, 0 while it is not open. */
     public int httpsPort() {
-        return https.number();
+        return first.https().number();
     }
 
     /**
@@ -161,10 +192,10 @@ public final class IngressServer {
     /** One at a time, then once more for all requests since: Vert.x would nest them on its stack. */
     private void renew() {
         int asked = renewals.get();
-        HttpServer server = https.server();
-        Future<?> renewed = server == null
-                ? Future.succeededFuture()
-                : server.updateSSLOptions(secure(options()).getSslOptions(), true);
+        Future<?> renewed = Future.join(ports.values().stream()
+                .flatMap(open -> Stream.ofNullable(open.https().server()))
+                .map(server -> server.updateSSLOptions(secure(options()).getSslOptions(), true))
+                .toList());
         renewed.onFailure(failure -> LOG.warn("cannot renew the certificates of Ingresses", failure))
                 .onComplete(done -> {
                     if (!renewals.compareAndSet(asked, 0)) {
@@ -175,7 +206,7 @@ public final class IngressServer {
 
     /** Closes every connection. */
     public CompletionStage<Void> stop() {
-        return Future.join(http.close(), https.close())
+        return Future.join(allPorts().map(IngressPort::close).toList())
                 .eventually(vertx::close)
                 .<Void>mapEmpty()
                 .toCompletionStage();

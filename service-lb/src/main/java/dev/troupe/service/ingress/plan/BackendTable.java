@@ -6,6 +6,7 @@ import dev.troupe.httpproxy.Backend;
 import dev.troupe.protocol.network.ServiceEndpoints;
 import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.service.plan.ReachableEndpoints;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,9 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The pods behind each port of each Service. The cost of a change depends on the one Service only. */
 public final class BackendTable {
+    private static final int AFFINITY_SECONDS = 10_800;
+
     private final Map<String, Ports> services = new ConcurrentHashMap<>();
 
-    private record Ports(Map<String, List<Backend>> byName, Map<Integer, List<Backend>> byNumber) {}
+    /** @param externalName empty unless the Service has this type */
+    private record Ports(
+            Map<String, ServiceTarget> byName, Map<Integer, ServiceTarget> byNumber, String externalName) {}
 
     /**
      * Adds or updates a Service.
@@ -30,24 +35,48 @@ public final class BackendTable {
      */
     public void put(
             String name, JsonNode service, Collection<? extends JsonNode> slices, Set<PeerMachine> unreachable) {
-        Map<String, List<Backend>> byName = new HashMap<>();
-        Map<Integer, List<Backend>> byNumber = new HashMap<>();
-        for (JsonNode port : service.at("/spec/ports")) {
+        Map<String, ServiceTarget> byName = new HashMap<>();
+        Map<Integer, ServiceTarget> byNumber = new HashMap<>();
+        JsonNode spec = service.path("spec");
+        String external = Json.text(spec, "type").equals("ExternalName")
+                ? Json.text(spec, "externalName").replaceFirst("\\.$", "")
+                : "";
+        for (JsonNode port : spec.path("ports")) {
             String protocol = Json.text(port, "protocol");
             if (!protocol.isEmpty() && !protocol.equals("TCP")) {
                 continue;
             }
-            String portName = Json.text(port, "name");
-            Backend.Protocol spoken = spoken(Json.text(port, "appProtocol"));
-            List<Backend> backends = new ArrayList<>();
-            for (ServiceEndpoints.Address address :
-                    ReachableEndpoints.choose(slices, unreachable, some -> ServiceEndpoints.of(some, portName))) {
-                backends.add(new Backend(address.host(), address.port(), spoken));
-            }
-            byName.put(portName, List.copyOf(backends));
-            byNumber.put(port.path("port").asInt(), List.copyOf(backends));
+            int number = port.path("port").asInt();
+            ServiceTarget target = external.isEmpty()
+                    ? new ServiceTarget.Pods(pods(spec, port, slices, unreachable), affinity(spec))
+                    : new ServiceTarget.External(external, number, spoken(Json.text(port, "appProtocol")));
+            byName.put(Json.text(port, "name"), target);
+            byNumber.put(number, target);
         }
-        services.put(name, new Ports(byName, byNumber));
+        services.put(name, new Ports(byName, byNumber, external));
+    }
+
+    /** Those of the Service's first family, so that a pod counts once; without any, those of the other. */
+    private static List<Backend> pods(
+            JsonNode spec, JsonNode port, Collection<? extends JsonNode> slices, Set<PeerMachine> unreachable) {
+        String family = spec.path("ipFamilies").path(0).asText();
+        String portName = Json.text(port, "name");
+        List<? extends JsonNode> first = slices.stream()
+                .filter(slice -> Json.text(slice, "addressType").equals(family))
+                .toList();
+        Collection<? extends JsonNode> used =
+                ServiceEndpoints.of(first, portName).isEmpty() ? slices : first;
+        Backend.Protocol spoken = spoken(Json.text(port, "appProtocol"));
+        return ReachableEndpoints.choose(used, unreachable, some -> ServiceEndpoints.of(some, portName)).stream()
+                .map(address -> new Backend(address.host(), address.port(), spoken))
+                .toList();
+    }
+
+    private static Duration affinity(JsonNode spec) {
+        return Json.text(spec, "sessionAffinity").equals("ClientIP")
+                ? Duration.ofSeconds(spec.at("/sessionAffinityConfig/clientIP/timeoutSeconds")
+                        .asInt(AFFINITY_SECONDS))
+                : Duration.ZERO;
     }
 
     private static Backend.Protocol spoken(String appProtocol) {
@@ -64,13 +93,22 @@ public final class BackendTable {
 
     /** The available ones; none if the Service, its port or ready pods are missing. */
     public List<Backend> find(ServiceBackendRef target) {
-        Ports ports = services.get(target.service());
+        return target(target) instanceof ServiceTarget.Pods pods ? pods.all() : List.of();
+    }
+
+    /** What lies behind a port. An ExternalName Service need not list a port that is given by number. */
+    public ServiceTarget target(ServiceBackendRef ref) {
+        Ports ports = services.get(ref.service());
         if (ports == null) {
-            return List.of();
+            return ServiceTarget.NONE;
         }
-        return target.portName().isEmpty()
-                ? ports.byNumber().getOrDefault(target.portNumber(), List.of())
-                : ports.byName().getOrDefault(target.portName(), List.of());
+        if (!ref.portName().isEmpty()) {
+            return ports.byName().getOrDefault(ref.portName(), ServiceTarget.NONE);
+        }
+        ServiceTarget unlisted = ports.externalName().isEmpty() || ref.portNumber() == 0
+                ? ServiceTarget.NONE
+                : new ServiceTarget.External(ports.externalName(), ref.portNumber(), Backend.Protocol.HTTP);
+        return ports.byNumber().getOrDefault(ref.portNumber(), unlisted);
     }
 
     /**

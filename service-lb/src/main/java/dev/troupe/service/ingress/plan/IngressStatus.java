@@ -4,16 +4,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
+import java.util.List;
 import java.util.SortedSet;
 
 /** Where an Ingress is served, as in its status. */
 public final class IngressStatus {
     private IngressStatus() {}
 
-    /** The address at which a Node serves Ingresses, empty while it is not ready. */
-    public static String address(NodeView node) {
+    /** The addresses at which a Node serves Ingresses, none while it is not ready. */
+    public static List<String> addresses(NodeView node) {
         ConditionView ready = node.status().condition("Ready");
-        return ready.exists() && !ready.isTrue() ? "" : node.status().internalIP();
+        return ready.exists() && !ready.isTrue() ? List.of() : node.status().internalIPs();
     }
 
     /** {@code status.loadBalancer.ingress} for these addresses. */

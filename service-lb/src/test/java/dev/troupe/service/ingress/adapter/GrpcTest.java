@@ -95,7 +95,7 @@ final class GrpcTest {
                         100),
                 "127.0.0.1",
                 routes,
-                backends,
+                new BackendChooser(backends, ExternalNamesTest.listed()),
                 new CertificateStore(routes, pair.certificate(), pair.key()),
                 new TakenPorts(),
                 Map.of());

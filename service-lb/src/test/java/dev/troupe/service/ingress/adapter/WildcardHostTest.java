@@ -65,7 +65,7 @@ final class WildcardHostTest {
                 new IngressSettings(true, 0, 0, 1, nativeTls, patience, patience, patience, NAMES),
                 "127.0.0.1",
                 routes,
-                new BackendTable(),
+                new BackendChooser(new BackendTable(), ExternalNamesTest.listed()),
                 new CertificateStore(routes, byDefault.certificate(), byDefault.key()),
                 new TakenPorts(),
                 Map.of());

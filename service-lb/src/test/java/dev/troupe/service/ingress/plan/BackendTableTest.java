@@ -7,6 +7,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.service.plan.PeerMachine;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +43,29 @@ final class BackendTableTest {
         assertThat(table.find(new ServiceBackendRef("shop/none", "", 80))).isEmpty();
         table.remove("shop/web");
         assertThat(table.find(new ServiceBackendRef("shop/web", "", 80))).isEmpty();
+    }
+
+    @Test
+    void aPodOfTwoFamiliesCountsOnce() {
+        JsonNode six = Json.read(SLICE.toString().replace("IPv4", "IPv6").replace("10.17.1.", "fd17::"));
+        JsonNode dual = Json.read("""
+            {"spec": {"ipFamilies": ["IPv6", "IPv4"], "sessionAffinity": "ClientIP", "ports": [{"name": "http", "port": 80}]}}""");
+        table.put("shop/web", dual, List.of(SLICE, six), Set.of());
+        assertThat(table.target(new ServiceBackendRef("shop/web", "", 80)))
+                .isEqualTo(new ServiceTarget.Pods(
+                        List.of(new Backend("fd17::2", 8080, Backend.Protocol.HTTP)), Duration.ofHours(3)));
+    }
+
+    @Test
+    void anExternalNameNeedsNoListedPort() {
+        JsonNode external = Json.read("""
+            {"spec": {"type": "ExternalName", "externalName": "old.example.",
+              "ports": [{"name": "safe", "port": 443, "appProtocol": "https"}]}}""");
+        table.put("shop/old", external, List.of(), Set.of());
+        assertThat(table.target(new ServiceBackendRef("shop/old", "safe", 0)))
+                .isEqualTo(new ServiceTarget.External("old.example", 443, Backend.Protocol.HTTPS));
+        assertThat(table.target(new ServiceBackendRef("shop/old", "", 8080)))
+                .isEqualTo(new ServiceTarget.External("old.example", 8080, Backend.Protocol.HTTP));
     }
 
     @Test
