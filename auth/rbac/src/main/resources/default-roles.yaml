@@ -493,6 +493,16 @@ roles:
       - read networking.k8s.io ingresses
       - update,patch networking.k8s.io ingresses/status
     accounts: [kube-system/ingress-status-controller]
+  system:controller:gateway-controller:
+    rules:
+      - read gateway.networking.k8s.io gatewayclasses,gateways,httproutes,grpcroutes,referencegrants
+      - create gateway.networking.k8s.io gatewayclasses
+      - update,patch gateway.networking.k8s.io gatewayclasses/status,gateways/status,httproutes/status,grpcroutes/status
+      - read,create,update,delete core services
+      - read,create,update,delete discovery.k8s.io endpointslices
+      - create core configmaps
+      - read,update core configmaps troupe-gateway-ports
+    accounts: [kube-system/gateway-controller]
   system:controller:event-recorder:
     rules:
       - create,patch,update core,events.k8s.io events

@@ -35,6 +35,7 @@ import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.allocator.ServiceAllocationRepairer;
 import dev.troupe.service.allocator.ServiceCidrController;
 import dev.troupe.service.endpoints.EndpointsController;
+import dev.troupe.service.gateway.GatewayController;
 import dev.troupe.service.ingress.IngressStatusController;
 import dev.troupe.service.loadbalancer.LoadBalancerIpController;
 import dev.troupe.serviceaccount.KeyRotation;
@@ -145,6 +146,7 @@ final class ClusterSingletons {
         started.spawn("service-cidrs", ServiceCidrController.create(ranges.clusterIps(parts::feed), parts));
         started.spawn("resource-claims", ResourceClaimController.create(parts));
         started.spawn("device-taint-eviction", DeviceTaintEviction.create(parts));
+        started.spawn("gateway-controller", GatewayController.create(parts));
         if (config.getBoolean(Rebalancer.ENABLED)) {
             // No check in /readyz: it would fail while the oldest node still runs without the setting.
             ObjectClient evictions = new EvictionClient(layer.objects(), feed);

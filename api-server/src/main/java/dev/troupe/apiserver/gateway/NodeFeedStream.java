@@ -13,6 +13,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.object.StoredObject;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
 /**
  * The feed for one worker. It contains its Node object, its ResourceSlices and its pods, and the ConfigMaps and Secrets to which these
  * refer, always before the pod that needs them. It also contains the data to reach pods of other nodes, all Services,
- * all Ingresses with the certificate Secrets of those that Troupe serves, the objects for network policies, and the
+ * all Ingresses and Gateways with the certificate Secrets of those that Troupe serves, the objects for network policies, and the
  * revoked certificates. All methods except {@link #open} and {@link #requestHead} run on the event loop.
  */
 final class NodeFeedStream {
@@ -47,7 +48,12 @@ final class NodeFeedStream {
             Resources.SERVICE_CIDRS,
             Resources.NETWORK_POLICIES,
             Resources.INGRESS_CLASSES,
-            Resources.INGRESSES);
+            Resources.INGRESSES,
+            Gateways.CLASSES,
+            Gateways.GRANTS,
+            Gateways.GATEWAYS,
+            Gateways.HTTP_ROUTES,
+            Gateways.GRPC_ROUTES);
 
     /** The node's own port must refuse revoked certificates too, its pods need tokens with a valid signature, and it follows rotations of the CA and changes of the network. */
     private static final List<ResourceKey> FOR_ALL =
@@ -213,6 +219,7 @@ final class NodeFeedStream {
                                 .forEach(ingress -> appendSecrets(out, ingress.key()));
                         line(out, change.type(), change.object());
                     }
+                    case Gateways.CLASSES, Gateways.GRANTS, Gateways.GATEWAYS -> appendGateway(out, change);
                     default -> line(out, change.type(), change.object());
                 }
             }
@@ -242,15 +249,35 @@ final class NodeFeedStream {
 
     /** Sends the certificate Secrets of the current Ingress; removes those that no Ingress uses any more. */
     private void appendSecrets(Buffer out, ResourceKey key) {
-        String ingress = key.toString();
         Set<ResourceKey> wanted = feed.find(key)
                 .map(StoredObject::tree)
                 .filter(tree -> IngressClasses.isOurs(tree, feed))
                 .map(IngressClasses::secrets)
                 .orElse(Set.of());
-        needs.learn(ingress, wanted)
-                .forEach(secret -> feed.find(secret).ifPresent(object -> line(out, Change.Type.ADDED, object)));
-        needs.keep(ingress, wanted).forEach(secret -> forgotten(out, secret));
+        appendNeeds(out, key, wanted);
+    }
+
+    /** A class or a grant can change what any Gateway may use. */
+    private void appendGateway(Buffer out, Change change) {
+        ResourceKey changed = change.object().key();
+        List<ResourceKey> gateways = changed.resource().equals(Gateways.GATEWAYS)
+                ? List.of(changed)
+                : feed.list(FeedFilter.of(Gateways.GATEWAYS)).objects().stream()
+                        .map(StoredObject::key)
+                        .toList();
+        for (ResourceKey key : gateways) {
+            appendNeeds(
+                    out,
+                    key,
+                    feed.find(key).map(gateway -> Gateways.needs(gateway, feed)).orElse(Set.of()));
+        }
+        line(out, change.type(), change.object());
+    }
+
+    private void appendNeeds(Buffer out, ResourceKey user, Set<ResourceKey> wanted) {
+        needs.learn(user.toString(), wanted)
+                .forEach(key -> feed.find(key).ifPresent(object -> line(out, Change.Type.ADDED, object)));
+        needs.keep(user.toString(), wanted).forEach(key -> forgotten(out, key));
     }
 
     private static void line(Buffer out, Change.Type type, StoredObject object) {

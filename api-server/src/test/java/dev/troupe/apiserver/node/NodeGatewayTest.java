@@ -14,9 +14,13 @@ import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -156,6 +160,38 @@ final class NodeGatewayTest {
             assertThat(told.toString()).contains("red").doesNotContain("hidden");
             server.cluster.edit(foreign, pod -> pod.withObject("/status").put("phase", "Failed"));
             assertThat(Feed.text(feed.until(text -> !text.startsWith("HEAD")))).isEqualTo("DELETED pods/foreign");
+        }
+    }
+
+    private ResourceKey createOfGatewayApi(String resource, String kind, String namespace, String spec) {
+        ResourceKey key = new ResourceKey(resource, namespace, "web");
+        ObjectNode object =
+                Json.object().put("apiVersion", Gateways.GROUP + "/v1").put("kind", kind);
+        object.putObject("metadata").put("namespace", namespace).put("name", key.name());
+        object.set("spec", Json.read(spec));
+        server.cluster
+                .write(new WriteRequest.Create(key, object, WriteOptions.internal("test", Instant.now())))
+                .toCompletableFuture()
+                .join();
+        return key;
+    }
+
+    @Test
+    void tellsTheCertificateOfAGatewayWhileAGrantAllowsIt() throws Exception {
+        createOfGatewayApi(Gateways.CLASSES, "GatewayClass", "", "{\"controllerName\": \"troupe.dev/gateway\"}");
+        createOfGatewayApi(Gateways.GATEWAYS, "Gateway", "shop", """
+                {"gatewayClassName": "web", "listeners": [
+                  {"protocol": "HTTPS", "tls": {"certificateRefs": [{"namespace": "default", "name": "b"}]}}]}""");
+        try (Feed feed = worker.listen()) {
+            assertThat(untilSynced(feed))
+                    .contains("ADDED " + Gateways.GATEWAYS + "/web")
+                    .doesNotContain("ADDED secrets/b");
+            ResourceKey grant = createOfGatewayApi(Gateways.GRANTS, "ReferenceGrant", "default", """
+                    {"from": [{"group": "gateway.networking.k8s.io", "kind": "Gateway", "namespace": "shop"}],
+                     "to": [{"group": "", "kind": "Secret"}]}""");
+            assertThat(Feed.text(feed.until(text -> !text.startsWith("HEAD")))).isEqualTo("ADDED secrets/b");
+            server.cluster.remove(grant);
+            feed.until(text -> text.equals("DELETED secrets/b"));
         }
     }
 

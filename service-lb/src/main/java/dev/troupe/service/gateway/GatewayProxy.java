@@ -270,8 +270,7 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
         reporting = true;
         ObjectNode patch = Json.object();
         patch.putObject("metadata").putObject("annotations").put(ProxyPorts.OPEN, ports.isEmpty() ? null : ports);
-        WriteOptions options =
-                WriteOptions.internal("gateway-proxy", parts.clock().instant());
+        WriteOptions options = WriteOptions.internal("node-agent", parts.clock().instant());
         getContext()
                 .pipeToSelf(
                         parts.objects()

@@ -42,6 +42,7 @@ public enum Origin {
             "expand-controller",
             "flow-schema-controller",
             "front-proxy-controller",
+            "gateway-controller",
             "generic-garbage-collector",
             "horizontal-pod-autoscaler",
             "ingress-status-controller",

@@ -1,0 +1,152 @@
+package dev.troupe.service.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.network.Gateways;
+import dev.troupe.protocol.node.NodeLease;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.service.Reachability;
+import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.service.ingress.TlsSecrets;
+import dev.troupe.testkit.InMemoryCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Locale;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.awaitility.core.ThrowingRunnable;
+
+/** A cluster in memory with the controller, a node on the loopback address, and the class {@code troupe}. */
+final class GatewayCluster implements AutoCloseable {
+    static final ResourceKey NODE = ResourceKey.clusterScoped(Resources.NODES, "first");
+    private static final JsonMapper RELAXED = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .build();
+
+    final InMemoryCluster objects = new InMemoryCluster(InstantSource.system());
+    private final ActorTestKit testKit = ActorTestKit.create();
+
+    GatewayCluster() {
+        put("CustomResourceDefinition", Gateways.CLASSES, """
+                spec: {versions: [{name: 'v1', storage: true}]}, status: {conditions: [{type: 'Established', status: 'True'}]}""");
+        put("Node", "first", """
+                status: {addresses: [{type: 'InternalIP', address: '127.0.0.1'}], conditions: [{type: 'Ready', status: 'True'}]}""");
+        testKit.spawn(GatewayController.create(new Controller.Context(
+                objects, objects, (about, path, type, reason, message, component) -> {}, InstantSource.system())));
+    }
+
+    void startProxy() {
+        IngressSettings settings =
+                IngressSettings.from(ConfigFactory.parseString("troupe.ingress { event-loops = 1, idle-timeout = 2s }")
+                        .withFallback(ConfigFactory.load()));
+        testKit.spawn(GatewayProxy.create(new GatewayProxy.Parts(
+                settings,
+                NODE.name(),
+                objects,
+                objects,
+                InstantSource.system(),
+                new TakenPorts(),
+                new Reachability(NodeLease.FOREVER, objects::catchUp, machine -> true))));
+    }
+
+    /** @param name {@code namespace/name}, or a name */
+    static ResourceKey key(String kind, String name) {
+        String resource = switch (kind) {
+            case "CustomResourceDefinition" -> Resources.CUSTOM_RESOURCE_DEFINITIONS;
+            case "EndpointSlice" -> Resources.ENDPOINT_SLICES;
+            case "IPAddressPool" -> Resources.IP_ADDRESS_POOLS;
+            case "GatewayClass" -> Gateways.CLASSES;
+            case "Gateway", "HTTPRoute", "GRPCRoute", "ReferenceGrant" ->
+                kind.toLowerCase(Locale.ROOT) + "s." + Gateways.GROUP;
+            default -> kind.toLowerCase(Locale.ROOT) + 's';
+        };
+        int slash = name.indexOf('/');
+        return new ResourceKey(resource, name.substring(0, Math.max(0, slash)), name.substring(slash + 1));
+    }
+
+    /** Creates an object, or replaces these fields; they are JSON with few quotes. */
+    void put(String kind, String name, String fields) {
+        ResourceKey key = key(kind, name);
+        ObjectNode object = read(fields);
+        if (objects.find(key).isPresent()) {
+            objects.edit(key, tree -> tree.setAll(object));
+            return;
+        }
+        object.put("apiVersion", key.resource().endsWith(Gateways.GROUP) ? Gateways.GROUP + "/v1" : "v1")
+                .put("kind", kind);
+        Json.child(object, "metadata").put("namespace", key.namespace());
+        objects.write(new WriteRequest.Create(key, object, WriteOptions.internal("test", Instant.now())))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private static ObjectNode read(String fields) {
+        try {
+            return (ObjectNode) RELAXED.readTree('{' + fields + '}');
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void gateway(String name, String listeners) {
+        put("Gateway", name, "spec: {gatewayClassName: 'troupe', listeners: [" + listeners + "]}");
+    }
+
+    void certificate(String name, String host) {
+        TlsSecrets.Pair pair = TlsSecrets.make(host);
+        put(
+                "Secret",
+                name,
+                "data: "
+                        + TlsSecrets.secret("", "", pair.certificate(), pair.key())
+                                .path("data"));
+    }
+
+    /** A part of an object; missing if the object is. */
+    JsonNode at(String kind, String name, String pointer) {
+        return objects.find(key(kind, name))
+                .map(found -> found.view().at(pointer))
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** Waits for conditions, each written as {@code Type=Status/Reason}. */
+    void awaitConditions(String kind, String name, String pointer, String... expected) {
+        eventually(() -> assertThat(at(kind, name, "/status" + pointer + "/conditions")
+                        .valueStream()
+                        .filter(each -> each.path("observedGeneration").asLong()
+                                == at(kind, name, "/metadata/generation").asLong())
+                        .map(each -> Json.text(each, "type")
+                                + '='
+                                + Json.text(each, "status")
+                                + '/'
+                                + Json.text(each, "reason")))
+                .contains(expected));
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(assertion);
+    }
+
+    @Override
+    public void close() {
+        testKit.shutdownTestKit();
+    }
+}
