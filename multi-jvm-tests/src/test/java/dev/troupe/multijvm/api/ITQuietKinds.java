@@ -72,13 +72,16 @@ class ITQuietKinds {
                 200,
                 api.patch("merge-patch", ranges + "/kubernetes", "{\"metadata\":{\"labels\":{\"seen\":\"yes\"}}}"));
         assertThat(Workspace.isTrue(labelled, "Ready")).isTrue();
-        Api.Answer more =
-                api.post(ranges, "{\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"10.97.0.0/16\"]}}");
-        assertThat(more.code()).as(more.body()).isEqualTo(403);
-        assertThat(more.message())
-                .isEqualTo(
-                        "servicecidrs.networking.k8s.io \"more\" is forbidden: the cluster does not support additional"
-                                + " ServiceCIDRs");
+        String more = "{\"metadata\":{\"name\":\"quiet-more\"},\"spec\":{\"cidrs\":[\"%s\"]}}";
+        Api.Answer overlapping = api.post(ranges, more.formatted("10.0.0.0/8"));
+        assertThat(overlapping.code()).as(overlapping.body()).isEqualTo(422);
+        assertThat(overlapping.message()).contains("must not overlap the pod network");
+        assertThat(Workspace.isTrue(ok(201, api.post(ranges, more.formatted("203.0.113.0/24"))), "Ready"))
+                .isTrue();
+        assertThat(ok(200, api.delete(ranges + "/quiet-more"))
+                        .at("/metadata/finalizers/0")
+                        .asText())
+                .isEqualTo("networking.k8s.io/service-cidr-finalizer");
         assertThat(api.delete(ranges + "/kubernetes").code()).isEqualTo(403);
         assertThat(api.patch("merge-patch", ranges + "/kubernetes", "{\"spec\":{\"cidrs\":[\"10.97.0.0/16\"]}}")
                         .code())

@@ -1,5 +1,6 @@
 package dev.troupe.service.adapter;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 
@@ -13,6 +14,11 @@ public final class LoopbackAddress {
      * @throws IOException if the host refuses
      */
     public static void ensure(String address) throws IOException {
-        Subprocess.output("ip", "addr", "replace", address + "/32", "dev", "lo");
+        if (IpAddress.parse(address).isV4()) {
+            Subprocess.output("ip", "addr", "replace", address + "/32", "dev", "lo");
+        } else {
+            // As a deprecated address it is not chosen as the source of packets to other machines, which have it too.
+            Subprocess.output("ip", "addr", "replace", address + "/128", "dev", "lo", "nodad", "preferred_lft", "0");
+        }
     }
 }

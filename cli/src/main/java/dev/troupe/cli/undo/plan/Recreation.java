@@ -10,7 +10,7 @@ import java.util.List;
 public final class Recreation {
     private Recreation() {}
 
-    /** @param addresses whether a Service asks for its former cluster IP and node ports */
+    /** @param addresses whether a Service asks for its former cluster IPs and node ports */
     public static ObjectNode of(Step step, boolean addresses) {
         ObjectNode object = addresses ? step.wanted().deepCopy() : withoutNodePorts(step);
         JsonNode former = step.base().object();
@@ -23,6 +23,10 @@ public final class Recreation {
                         && !Json.text(spec, "clusterIP").equals("None")
                         && !object.path("spec").has("clusterIP")) {
                     copy(spec, object, "clusterIP");
+                    if (spec.path("ipFamilies").size() > 1
+                            && spec.path("ipFamilies").equals(object.at("/spec/ipFamilies"))) {
+                        copy(spec, object, "clusterIPs");
+                    }
                 }
             }
             case Resources.PODS -> {

@@ -2,11 +2,13 @@ package dev.troupe.protocol.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +26,9 @@ public final class ServiceEndpoints {
     /** An IP address and a port. */
     public record Address(String host, int port) {}
 
-    /** The EndpointSlices of a Service that this node knows. */
+    /** The EndpointSlices of a Service that this node knows, {@link #ofOneFamily of one family}. */
     public static List<JsonNode> slices(ChangeFeed feed, String namespace, String service) {
-        return feed
+        List<JsonNode> all = feed
                 .list(FeedFilter.of(Resources.ENDPOINT_SLICES)
                         .inNamespace(namespace)
                         .matching(
@@ -35,6 +37,22 @@ public final class ServiceEndpoints {
                 .stream()
                 .<JsonNode>map(StoredObject::tree)
                 .toList();
+        return feed.find(new ResourceKey(Resources.SERVICES, namespace, service))
+                .map(found -> ofOneFamily(found.tree(), all))
+                .orElse(all);
+    }
+
+    /**
+     * The slices of the Service's primary family, so that no pod counts twice; all if these have no endpoints.
+     */
+    public static List<JsonNode> ofOneFamily(JsonNode service, Collection<? extends JsonNode> slices) {
+        String family = service.at("/spec/ipFamilies/0").asText();
+        List<JsonNode> primary = slices.stream()
+                .filter(slice -> Json.text(slice, "addressType").equals(family)
+                        && !slice.path("endpoints").isEmpty())
+                .map(JsonNode.class::cast)
+                .toList();
+        return primary.isEmpty() ? List.copyOf(slices) : primary;
     }
 
     /** The name of the Service port with this number; the name may be empty if the Service has only one port. */

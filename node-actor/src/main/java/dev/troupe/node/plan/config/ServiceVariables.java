@@ -1,5 +1,6 @@
 package dev.troupe.node.plan.config;
 
+import dev.troupe.api.Authority;
 import dev.troupe.node.plan.ObjectLookup;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -67,7 +68,7 @@ final class ServiceVariables {
     }
 
     private static String url(String address, ServicePort port) {
-        return protocol(port).toLowerCase(Locale.ROOT) + "://" + address + ':' + port.getPort();
+        return protocol(port).toLowerCase(Locale.ROOT) + "://" + Authority.of(address, port.getPort());
     }
 
     private static String protocol(ServicePort port) {

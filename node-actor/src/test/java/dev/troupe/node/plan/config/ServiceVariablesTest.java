@@ -42,6 +42,7 @@ class ServiceVariablesTest {
             return List.of(
                     build("headless", "None", "", "TCP", 80),
                     build("redis-primary", "10.0.0.11", "", "TCP", 6379),
+                    build("six", "fd96::12", "", "TCP", 80),
                     build("names", "10.0.0.12", "dns-udp", "UDP", 53));
         }
     };
@@ -87,6 +88,8 @@ class ServiceVariablesTest {
                 .containsEntry("REDIS_PRIMARY_PORT_6379_TCP_ADDR", "10.0.0.11")
                 .containsEntry("NAMES_SERVICE_PORT_DNS_UDP", "53")
                 .containsEntry("NAMES_PORT_53_UDP", "udp://10.0.0.12:53")
+                .containsEntry("SIX_SERVICE_HOST", "fd96::12")
+                .containsEntry("SIX_PORT", "tcp://[fd96::12]:80")
                 .doesNotContainKey("HEADLESS_SERVICE_HOST");
     }
 

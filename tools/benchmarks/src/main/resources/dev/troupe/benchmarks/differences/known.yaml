@@ -18,8 +18,6 @@
   - '^messages \| Service ports: .* troupe: \S+ Duplicate value: [^;]* kubernetes: \S+ Duplicate value: \{"Name":[^;]*$'
 - reason: Only Nodes with Troupe's agent get taints for their health, so nothing would remove this one from other Nodes.
   patterns: ['^objects \| Node .* /spec/taints \| troupe: \(absent\) \| kubernetes: \[\{"key":"node.kubernetes.io/not-ready","effect":"NoSchedule"}]$']
-- reason: The range of Service addresses is fixed when the cluster is created.
-  patterns: ['^codes \| ServiceCIDR further: .* troupe: 403']
 - reason: Troupe accepts the selectors of Events in both groups, status.replicas of ReplicaSets, and metadata.namespace of all kinds.
   patterns:
   - '^codes \| GET \S+/events\?fieldSelector.* troupe: 200'

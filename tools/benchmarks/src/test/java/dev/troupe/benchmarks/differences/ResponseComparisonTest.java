@@ -46,9 +46,9 @@ class ResponseComparisonTest {
         Report report = new Report();
         report.add(List.of());
         report.add(ResponseComparison.of(
-                new Request("ServiceCIDR further: dry run", "POST", "/", ""),
-                response(403, "{}"),
-                response(201, "{}")));
+                new Request("GET /api/v1/events?fieldSelector=a", "GET", "/", ""),
+                response(200, "{}"),
+                response(400, "{}")));
         assertThat(report.isClean()).isTrue();
 
         report.add(ResponseComparison.of(GET, response(200, "{'a':1}"), response(200, "{'a':2}")));
