@@ -1,0 +1,113 @@
+package dev.troupe.server.network;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.IpRanges;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.network.NetworkChange;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes into this node's Node object the subnet of the second family, or why it has none, and tries again what the host has
+ * lacked. In a cluster of one family, which the node's address has too, it does nothing.
+ */
+final class FamilyReport {
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(FamilyReport.class), "overlay");
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final NetworkContext context;
+    private final NodeFamilies families;
+    private final OwnAddresses addresses;
+    private final ResourceKey key;
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final AtomicBoolean busy = new AtomicBoolean();
+
+    FamilyReport(NetworkContext context, NodeFamilies families, OwnAddresses addresses) {
+        this.context = context;
+        this.families = families;
+        this.addresses = addresses;
+        this.key = ResourceKey.clusterScoped(Resources.NODES, context.node().name());
+    }
+
+    void start() {
+        families.cluster().listen(network -> {
+            boolean needed = network.families().size() > 1 || !addresses.has(network.families().getFirst());
+            if (needed && !started.getAndSet(true)) {
+                context.system()
+                        .scheduler()
+                        .scheduleWithFixedDelay(
+                                Duration.ZERO, INTERVAL, this::lookUnlessBusy, context.system().executionContext());
+            }
+        });
+    }
+
+    private void lookUnlessBusy() {
+        if (busy.getAndSet(true)) {
+            return;
+        }
+        context.blocking().execute(() -> {
+            try {
+                look();
+            } catch (RuntimeException e) {
+                FAILURES.warn("report the address families of", key, e);
+            } finally {
+                busy.set(false);
+            }
+        });
+    }
+
+    private void look() {
+        families.look();
+        addresses.look(families.current());
+        context.feed().find(key).map(StoredObject::asNode).ifPresent(node -> {
+            condition(node, families.trouble(), context.clock().instant())
+                    .ifPresent(patch -> write("status", WriteRequest.PatchType.STRATEGIC, patch));
+            subnets(node, families.subnets()).ifPresent(patch -> write("", WriteRequest.PatchType.MERGE, patch));
+        });
+    }
+
+    private void write(String subresource, WriteRequest.PatchType type, ObjectNode patch) {
+        WriteOptions options = WriteOptions.internal("node-agent", context.clock().instant());
+        context.objects()
+                .write(new WriteRequest.Patch(key, subresource, type, Json.write(patch), options))
+                .toCompletableFuture()
+                .join();
+    }
+
+    /** The patch that adds the second subnet; empty if the Node has it, or has another first one. */
+    static Optional<ObjectNode> subnets(NodeView node, IpRanges subnets) {
+        if (subnets.networks().size() == 1
+                || !node.spec().podCIDRs().equals(List.of(subnets.primary().toString()))) {
+            return Optional.empty();
+        }
+        ObjectNode patch = Json.object();
+        ArrayNode list = patch.putObject("spec").putArray("podCIDRs");
+        subnets.networks().forEach(subnet -> list.add(subnet.toString()));
+        return Optional.of(patch);
+    }
+
+    /** @param trouble empty for none; a node that never had any has no condition */
+    static Optional<ObjectNode> condition(NodeView node, String trouble, Instant now) {
+        boolean lacks = !trouble.isEmpty();
+        ConditionView before = node.status().condition(NetworkChange.CONDITION);
+        if (lacks ? before.isTrue() && before.message().equals(trouble) : !before.isTrue()) {
+            return Optional.empty();
+        }
+        ObjectNode patch = Json.object();
+        ObjectNode condition = Conditions.set(patch.putObject("status"), NetworkChange.CONDITION, lacks, now)
+                .put("reason", lacks ? "HostLacksFamily" : "AllFamiliesInUse")
+                .put("message", lacks ? trouble : "new pods get an address of each family")
+                .put("lastHeartbeatTime", Timestamps.format(now));
+        if (lacks == before.isTrue()) {
+            condition.remove("lastTransitionTime"); // the patch keeps that of the present condition
+        }
+        return Optional.of(patch);
+    }
+}

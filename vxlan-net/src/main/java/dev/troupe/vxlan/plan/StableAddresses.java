@@ -1,0 +1,54 @@
+package dev.troupe.vxlan.plan;
+
+import dev.troupe.api.IpAddress;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Chooses the IPv6 address that stands for a machine, among the many that its device may have. */
+public final class StableAddresses {
+    /** IFA_F_TEMPORARY, IFA_F_DADFAILED, IFA_F_DEPRECATED and IFA_F_TENTATIVE. */
+    private static final int UNUSABLE = 0x01 | 0x08 | 0x20 | 0x40;
+
+    private static final int PERMANENT = 0x80;
+    private static final int HEX = 16;
+    private static final int FIELDS = 6;
+
+    private StableAddresses() {}
+
+    private record Candidate(IpAddress address, int prefixLength, boolean global, int flags) {
+        static Candidate of(String[] fields) {
+            return new Candidate(
+                    new IpAddress(
+                            false,
+                            Long.parseUnsignedLong(fields[0].substring(0, HEX), HEX),
+                            Long.parseUnsignedLong(fields[0].substring(HEX), HEX)),
+                    Integer.parseInt(fields[2], HEX),
+                    Integer.parseInt(fields[3], HEX) == 0,
+                    Integer.parseInt(fields[4], HEX));
+        }
+
+        boolean permanent() {
+            return (flags & PERMANENT) != 0;
+        }
+
+        /** A single address without a lifetime is an announced one, which moves between machines; DHCP's have one. */
+        boolean usable() {
+            return global && (flags & UNUSABLE) == 0 && !(permanent() && prefixLength == address.bits());
+        }
+    }
+
+    /**
+     * One that an administrator has set comes first, and then the lowest, so that the choice is the same after a restart.
+     *
+     * @param table the content of {@code /proc/net/if_inet6}
+     */
+    public static Optional<IpAddress> of(String table, String device) {
+        return table.lines()
+                .map(line -> line.strip().split(" +", -1))
+                .filter(fields -> fields.length == FIELDS && fields[FIELDS - 1].equals(device))
+                .map(Candidate::of)
+                .filter(Candidate::usable)
+                .min(Comparator.comparing((Candidate one) -> !one.permanent()).thenComparing(Candidate::address))
+                .map(Candidate::address);
+    }
+}
