@@ -62,7 +62,10 @@ final class NodeAddresses {
         if (address.isEmpty()) {
             return true;
         }
-        List<IpNetwork> subnets = machine.map(NodeAddresses::subnets).orElse(List.of());
+        // The first pod of an added family may come before the Node has its subnet.
+        List<IpNetwork> subnets = machine.map(NodeAddresses::subnets).orElse(List.of()).stream()
+                .filter(subnet -> subnet.base().isV4() == address.get().isV4())
+                .toList();
         return subnets.isEmpty()
                 ? admission.mayHavePods(
                         node, new IpNetwork(address.get(), address.get().bits()))

@@ -179,9 +179,9 @@ public final class NodeRestriction implements ObjectClient {
                 } else {
                     NodeLabels.check(node, patch.key(), body);
                     if (body.has("spec")) {
-                        throw refused(patch, "node \"" + node + "\" is not allowed to modify taints");
+                        checkSecondSubnet(node, patch, body);
                     }
-                    checkFields(patch, node, body, Set.of("apiVersion", "kind", "metadata"));
+                    checkFields(patch, node, body, Set.of("apiVersion", "kind", "metadata", "spec"));
                     checkFields(patch, node, body.path("metadata"), NODE_METADATA);
                 }
             }
@@ -199,6 +199,17 @@ public final class NodeRestriction implements ObjectClient {
                 throw refused(delete, "node \"" + node + "\" is not allowed to delete nodes");
         }
         return request;
+    }
+
+    /** All that a node may change in its spec is to add its own subnet of the cluster's second family. */
+    private void checkSecondSubnet(String node, WriteRequest.Patch patch, ObjectNode body) {
+        JsonNode spec = body.path("spec");
+        if (patch.type() != PatchType.MERGE
+                || spec.size() != 1
+                || Json.texts(spec.path("podCIDRs")).size() != 2) {
+            throw refused(patch, "node \"" + node + "\" is not allowed to modify taints");
+        }
+        addresses.checkNode(node, patch.key(), body);
     }
 
     /** Adds the uid of the checked pod to the write, because another pod of that name may exist meanwhile. */

@@ -45,6 +45,7 @@ class JoiningCommandsTest {
         init --service-cidr=10.96.0.0/30             | must be an IPv4 range, /8 to /29
         init --pod-network-cidr=fd17::/56            | must have the same families
         init --service-cidr=10.17.128.0/17           | service network 10.17.128.0/17 overlap
+        init --node-ip=192.0.2.1,192.0.2.2           | one of IPv4 and one of IPv6
         init --node-cidr-mask-size=29                | between /16 and /28
         init --vxlan-id=16777216                     | not a VNI
         init --vxlan-port=0                          | not a port

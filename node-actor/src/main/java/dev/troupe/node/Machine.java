@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ final class Machine {
     private static final int LONGEST_NUMBER = 32;
 
     private final NodeAgentSettings settings;
+    private final Supplier<List<String>> addresses;
     private final VolumeManager volumes;
     private final InstantSource clock;
     private final Path proc;
@@ -54,6 +56,16 @@ final class Machine {
 
     /** @param proc usually /proc */
     Machine(NodeAgentSettings settings, VolumeManager volumes, InstantSource clock, Path proc) {
+        this(settings, settings::addresses, volumes, clock, proc);
+    }
+
+    Machine(
+            NodeAgentSettings settings,
+            Supplier<List<String>> addresses,
+            VolumeManager volumes,
+            InstantSource clock,
+            Path proc) {
+        this.addresses = addresses;
         this.settings = settings;
         this.volumes = volumes;
         this.clock = clock;
@@ -103,7 +115,7 @@ final class Machine {
                     settings.name(),
                     settings.name(),
                     settings.labels(),
-                    settings.addresses(),
+                    addresses.get(),
                     settings.endpointPort(),
                     settings.milliCpu() > 0
                             ? settings.milliCpu()

@@ -27,10 +27,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -105,6 +107,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     /**
      * The dependencies of an agent.
      *
+     * @param addresses the node's: those of the settings, and perhaps later one of the other family
      * @param lease exclusive pods run here only while it is valid
      * @param rotation delays the stop of a pod's containers until the pod gets no more traffic
      * @param blocking runs tasks that block briefly, for instance on virtual threads
@@ -113,6 +116,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
      */
     public record Parts(
             NodeAgentSettings settings,
+            Supplier<List<String>> addresses,
             ContainerRuntime runtime,
             ObjectClient objects,
             ChangeFeed feed,
@@ -176,7 +180,8 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
         this.parts = parts;
         this.timers = timers;
         this.subscriptions = new AgentSubscriptions(parts);
-        this.machine = new Machine(parts.settings(), parts.volumes(), parts.clock(), Path.of("/proc"));
+        this.machine =
+                new Machine(parts.settings(), parts.addresses(), parts.volumes(), parts.clock(), Path.of("/proc"));
         this.admitted = new AllocatedPods(parts.settings(), parts.feed(), machine::pressures);
         this.workers = new PodWorkers(context, context.messageAdapter(PodReport.class, FromWorker::new), parts.clock());
         start();

@@ -43,35 +43,22 @@ record NodeAgentDependencies(
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
         NodeAgentSettings settings = parts.settings();
-        RuntimeStatus.Features ofRuntime = facts.runtime().features();
-        boolean appArmor = AppArmorProfile.isSupported();
-        Confinement desired = settings.confinement();
-        Confinement confinement = desired.where(desired.appArmor() && appArmor && AppArmorProfile.load());
-        NodeFeatures features = new NodeFeatures(appArmor, ofRuntime.recursiveReadOnly(), ofRuntime.strictGroups());
-        NodeContext node = new NodeContext(
-                settings.name(),
-                settings.addresses(),
-                settings.clusterDns(),
-                settings.clusterDomain(),
-                DnsPlan.ofNode(ResolvConf.readForOthers(settings.resolvConf()), settings.clusterDns()),
-                readIfThere(settings.hostsFile()),
-                settings.cgroupRoot(),
-                facts.memoryBytes(),
-                SwapSupport.of(settings, facts.machine().swapBytes()),
-                NodeStatusPlan.allocatable(facts),
-                confinement,
-                features,
-                settings.paths());
+        NodeContext node = context(settings, facts);
         ExclusivePodFence fence =
                 new ExclusivePodFence(settings.paths().state().resolve("exclusive"), parts.lease(), parts.feed());
+        PublishedAddresses addresses =
+                new PublishedAddresses(settings.name(), settings.addresses(), parts.addresses(), parts.feed());
         StepRunner steps = new StepRunner(
                 parts.runtime(),
                 parts.volumes(),
                 parts.assignments(),
                 parts.objects(),
                 new FeedObjectLookup(parts.feed()),
-                node,
-                new PodCgroups(settings.cgroupMount(), settings.singleProcessOomKill(), confinement.podPidsLimit()),
+                () -> node.at(addresses.get()),
+                new PodCgroups(
+                        settings.cgroupMount(),
+                        settings.singleProcessOomKill(),
+                        node.confinement().podPidsLimit()),
                 fence,
                 new PulledImages(settings.paths().state(), settings.imageVerification()),
                 new ImagePulls(settings.maxParallelImagePulls(), parts.blocking()),
@@ -85,12 +72,36 @@ record NodeAgentDependencies(
                 new Prober(parts.runtime(), parts.blocking()),
                 parts.objects(),
                 parts.events(),
-                new PodStatusPlan.Host(settings.addresses(), runtime.name(), features.recursiveReadOnly()),
+                settings.registration().primaryFamily(),
+                () -> new PodStatusPlan.Host(
+                        addresses.get(), runtime.name(), node.features().recursiveReadOnly()),
                 pod -> admitted.resize(pod, node),
                 parts.clock());
         QosGroupUpdater qosGroups =
                 new QosGroupUpdater(settings, facts.memoryBytes(), admitted::burstableMilliCpu, parts.blocking());
         return new NodeAgentDependencies(node, pods, fence, qosGroups, logRotation(parts));
+    }
+
+    private static NodeContext context(NodeAgentSettings settings, NodeFacts facts) {
+        RuntimeStatus.Features ofRuntime = facts.runtime().features();
+        boolean appArmor = AppArmorProfile.isSupported();
+        Confinement desired = settings.confinement();
+        Confinement confinement = desired.where(desired.appArmor() && appArmor && AppArmorProfile.load());
+        NodeFeatures features = new NodeFeatures(appArmor, ofRuntime.recursiveReadOnly(), ofRuntime.strictGroups());
+        return new NodeContext(
+                settings.name(),
+                settings.addresses(),
+                settings.clusterDns(),
+                settings.clusterDomain(),
+                DnsPlan.ofNode(ResolvConf.readForOthers(settings.resolvConf()), settings.clusterDns()),
+                readIfThere(settings.hostsFile()),
+                settings.cgroupRoot(),
+                facts.memoryBytes(),
+                SwapSupport.of(settings, facts.machine().swapBytes()),
+                NodeStatusPlan.allocatable(facts),
+                confinement,
+                features,
+                settings.paths());
     }
 
     private static Consumer<RuntimeListing> logRotation(NodeAgent.Parts parts) {

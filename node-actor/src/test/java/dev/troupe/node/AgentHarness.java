@@ -42,10 +42,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -69,6 +71,9 @@ final class AgentHarness implements AutoCloseable {
 
     /** Counts from the next start of the agent. */
     PodAssignments assignments = PodAssignments.NONE;
+
+    /** Addresses that the node has detected since its start. */
+    final List<String> gained = new CopyOnWriteArrayList<>();
 
     final ActorTestKit testKit;
     private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
@@ -115,6 +120,8 @@ final class AgentHarness implements AutoCloseable {
     NodeAgent.Parts parts(NodeAgentSettings settings) {
         return new NodeAgent.Parts(
                 settings,
+                () -> Stream.concat(settings.addresses().stream(), gained.stream())
+                        .toList(),
                 Faults.in(ContainerRuntime.class, runtime, runtimeFaults),
                 Faults.in(
                         ObjectClient.class,

@@ -199,6 +199,7 @@ final class NodeRuntime {
         ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(
                 NodeAgentSupervisor.create(new NodeAgent.Parts(
                         settings,
+                        this::addresses,
                         runtime,
                         objects,
                         feed,
@@ -219,6 +220,10 @@ final class NodeRuntime {
             return done;
         });
         return new NodeAgentHandle(system, agent, ready);
+    }
+
+    private List<String> addresses() {
+        return network.map(pods -> pods.overlay().nodeAddresses()).orElse(settings.addresses());
     }
 
     private void startMeasuring(ActorSystem<?> system, ChangeFeed feed, InstantSource clock) {

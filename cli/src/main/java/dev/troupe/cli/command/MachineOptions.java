@@ -2,6 +2,7 @@ package dev.troupe.cli.command;
 
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.admission.NodeLabels;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.join.NodeSettings;
@@ -20,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -36,6 +38,15 @@ public final class MachineOptions {
             paramLabel = "ADDRESS",
             description = "The address at which others reach this machine (default: the address of the default route).")
     private String address = "";
+
+    @Option(
+            names = "--node-ip",
+            split = ",",
+            paramLabel = "ADDRESS",
+            description =
+                    "The node's address, or one of each family; other nodes use the first (default: the advertised"
+                            + " one, and in a cluster with both families another one of the same network device).")
+    private List<String> nodeIps = new ArrayList<>();
 
     @Option(
             names = "--apiserver-bind-port",
@@ -130,9 +141,9 @@ public final class MachineOptions {
             throw new IllegalArgumentException(
                     "--role " + String.join(",", actualRoles) + ": must be control or worker");
         }
-        String advertised = address.isEmpty()
-                ? HostAddress.ofDefaultRoute(preferred, IpFamily.V4, IpFamily.V6)
-                : HostAddress.usable(address);
+        List<String> given = givenAddresses();
+        String advertised =
+                given.isEmpty() ? HostAddress.ofDefaultRoute(preferred, IpFamily.V4, IpFamily.V6) : given.getFirst();
         MachineNetwork.requireMtu(advertised);
         List<String> allTaints = new ArrayList<>(taints);
         allTaints.forEach(NodeTaint::parse);
@@ -154,8 +165,33 @@ public final class MachineOptions {
         return machine;
     }
 
+    private List<String> givenAddresses() {
+        List<String> own = nodeIps.stream().map(HostAddress::usable).toList();
+        if (own.isEmpty()) {
+            return address.isEmpty() ? own : List.of(HostAddress.usable(address));
+        }
+        String option = "--node-ip " + String.join(",", nodeIps);
+        if (own.stream().map(IpAddress::parse).map(IpFamily::of).distinct().count() < own.size()) {
+            throw new IllegalArgumentException(option + ": must be one address, or one of IPv4 and one of IPv6");
+        }
+        if (!address.isEmpty() && !HostAddress.usable(address).equals(own.getFirst())) {
+            throw new IllegalArgumentException(option + ": must begin with --apiserver-advertise-address");
+        }
+        for (String one : own) {
+            if (!HostAddress.isOwn(one)) {
+                throw new IllegalArgumentException(option + ": no network device of this machine has " + one);
+            }
+        }
+        return own;
+    }
+
     private List<String> addedSettings() {
         List<String> lines = new ArrayList<>(settings);
+        if (nodeIps.size() > 1) {
+            lines.addFirst(givenAddresses().stream()
+                    .map(ConfigUtil::quoteString)
+                    .collect(Collectors.joining(", ", "troupe.node.addresses = [", "]")));
+        }
         if (!criSocket.isEmpty()) {
             lines.addFirst("troupe.cri.socket = " + ConfigUtil.quoteString(criSocket));
         }

@@ -112,7 +112,8 @@ public final class UpCommand implements Callable<Integer> {
                 orElse(podCidr, otherwise.podCidr()),
                 orElse(nodePrefix, otherwise.nodePrefix()),
                 orElse(serviceCidr, otherwise.serviceCidr()),
-                VtepChoice.parse(orElse(vtep, otherwise.vtep())).text());
+                VtepChoice.parse(orElse(vtep, otherwise.vtep())).text(),
+                otherwise.nodePrefixV6());
     }
 
     private static <T> T orElse(@Nullable T given, T otherwise) {

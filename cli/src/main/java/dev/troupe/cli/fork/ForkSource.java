@@ -1,6 +1,7 @@
 package dev.troupe.cli.fork;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ResourceListView;
@@ -10,6 +11,8 @@ import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.OriginalNode;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.NetworkChange;
 import dev.troupe.protocol.network.ServiceCidrs;
 import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -59,13 +63,23 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
             throw new IllegalStateException("the cluster has no control node of Troupe");
         }
         List<NodeView> running = views.stream().limit(most).toList();
-        List<IpNetwork> subnets = subnets(running, IpNetwork.parse(serviceCidr));
+        // The copy follows the ConfigMap of an added family only from the very ranges that the nodes have.
+        Optional<ClusterNetwork> told = NetworkChange.present(Optional.empty(), views)
+                .filter(network -> network.families().contains(IpFamily.V6)
+                        || views.stream()
+                                .anyMatch(node -> node.spec().podCIDRs().size() > 1));
+        IpNetwork usual = IpNetwork.parse(LocalNetwork.USUAL.podCidr());
+        ClusterCidr spare = told.map(network -> network.podRanges().getFirst())
+                .orElseGet(() -> new ClusterCidr(
+                        usual.overlaps(IpNetwork.parse(serviceCidr)) ? OTHER_PODS : usual,
+                        ClusterCidr.USUAL_NODE_PREFIX));
+        List<IpNetwork> subnets = subnets(running, spare);
         return new ForkSource(
                 IntStream.range(0, running.size())
                         .mapToObj(i -> node(running.get(i), subnets.get(i)))
                         .toList(),
                 views.stream().skip(most).map(node -> node.metadata().name()).toList(),
-                network(subnets, serviceCidr));
+                told.map(ForkSource::network).orElseGet(() -> network(subnets, serviceCidr)));
     }
 
     private static boolean isWorker(NodeView node) {
@@ -73,13 +87,10 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
     }
 
     /** The nodes' own. Simulated nodes and those of the first release report none; then all get new ones. */
-    private static List<IpNetwork> subnets(List<NodeView> nodes, IpNetwork services) {
+    private static List<IpNetwork> subnets(List<NodeView> nodes, ClusterCidr range) {
         List<IpNetwork> own = nodes.stream()
                 .flatMap(node -> IpNetwork.read(node.spec().podCIDR()).stream())
                 .toList();
-        IpNetwork usual = IpNetwork.parse(LocalNetwork.USUAL.podCidr());
-        ClusterCidr range =
-                new ClusterCidr(usual.overlaps(services) ? OTHER_PODS : usual, ClusterCidr.USUAL_NODE_PREFIX);
         return own.size() == nodes.size()
                 ? own
                 : IntStream.rangeClosed(1, nodes.size()).mapToObj(range::subnet).toList();
@@ -100,7 +111,16 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
                         labels.getOrDefault("kubernetes.io/arch", "")));
     }
 
-    /** The API does not tell the range of pods. The smallest one with all nodes' subnets lies in it. */
+    private static LocalNetwork network(ClusterNetwork told) {
+        return new LocalNetwork(
+                told.pods().toString(),
+                told.nodePrefixV4(),
+                told.services().toString(),
+                LocalNetwork.USUAL.vtep(),
+                told.nodePrefixV6());
+    }
+
+    /** Older releases do not tell the range of pods. The smallest one with all nodes' subnets lies in it. */
     private static LocalNetwork network(List<IpNetwork> subnets, String serviceCidr) {
         IpNetwork range = subnets.getFirst();
         while (!subnets.stream().allMatch(range::contains)) {

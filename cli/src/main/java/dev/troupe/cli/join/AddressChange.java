@@ -23,6 +23,8 @@ import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
 import dev.troupe.vxlan.adapter.MachineNetwork;
@@ -120,12 +122,8 @@ public final class AddressChange {
         if (address.equals(config.getString("troupe.cluster.shared-address"))) {
             throw new IllegalArgumentException("the address " + address + " is announced by the control nodes");
         }
-        MachineNetwork.requireMtu(address);
-        MachineNetwork.ranges(
-                        config.getString("troupe.joining.pod-cidr"),
-                        config.getString("troupe.joining.service-cidr"),
-                        address)
-                .check();
+        ClusterNetwork network = FollowedNetwork.open(config).current();
+        MachineNetwork.require(network.pods().toString(), network.services().toString(), address);
     }
 
     private void moveControlNode(String address) throws IOException {

@@ -77,8 +77,7 @@ public final class Initialization {
             if (!machine.control()) {
                 throw new IllegalArgumentException("the first node of a cluster must have the role control");
             }
-            MachineNetwork.ranges(ranges.pods().toString(), ranges.services().toString(), machine.address())
-                    .check();
+            MachineNetwork.require(ranges.pods().toString(), ranges.services().toString(), machine.address());
             if (announced) {
                 checkAnnounced(machine, endpoint.orElse(null));
             }

@@ -77,8 +77,8 @@ public final class NodeJoiner {
                 client.ask(new JoinRequest(machine.name(), machine.roles(), List.of(machine.address()), request.pem()));
         Identity identity = identity(admitted, request);
         NodeCredentials admission = admitted.admission();
-        MachineNetwork.ranges(admission.network().podCidr(), admission.network().serviceCidr(), machine.address())
-                .check();
+        MachineNetwork.require(
+                admission.network().podCidr(), admission.network().serviceCidr(), machine.address());
         NodeDirectories layout = machine.layout();
         DurableFiles.createDirectories(layout.pki());
         DurableFiles.write(

@@ -1,5 +1,6 @@
 package dev.troupe.cli.local;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
@@ -16,15 +17,26 @@ import java.util.Optional;
  * @param nodePrefix the prefix length of each node's IPv4 subnet
  * @param serviceCidr the ranges of cluster IPs
  * @param vtep what forwards packets between nodes: {@code kernel}, {@code user} or {@code auto}
+ * @param nodePrefixV6 that of its IPv6 subnet, which only a fork has; 0 for the usual one
  */
-public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep) {
+public record LocalNetwork(
+        String podCidr,
+        int nodePrefix,
+        String serviceCidr,
+        String vtep,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int nodePrefixV6) {
+
     /** The defaults. */
     public static final LocalNetwork USUAL =
             new LocalNetwork("10.17.0.0/16", ClusterCidr.USUAL_NODE_PREFIX, "10.96.0.0/12", VtepChoice.AUTO.text());
 
+    public LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep) {
+        this(podCidr, nodePrefix, serviceCidr, vtep, 0);
+    }
+
     /** The same with another VTEP. */
     public LocalNetwork by(String otherVtep) {
-        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep);
+        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6);
     }
 
     /** The subnet of the node with this number, from 1, in CIDR notation; the first subnet is not used. */
@@ -33,7 +45,8 @@ public record LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, S
     }
 
     private ClusterNetwork ranges() {
-        return ClusterNetwork.of(podCidr, serviceCidr, nodePrefix, ClusterCidr.USUAL_NODE_PREFIX_V6);
+        return ClusterNetwork.of(
+                podCidr, serviceCidr, nodePrefix, nodePrefixV6 == 0 ? ClusterCidr.USUAL_NODE_PREFIX_V6 : nodePrefixV6);
     }
 
     /**

@@ -3,10 +3,13 @@ package dev.troupe.cli.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.cli.local.LocalFork;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.OriginalNode;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.NetworkChange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,21 @@ class ForkSourceTest {
         assertThat(source.leftOut()).containsExactly("b");
         assertThat(source.network()).isEqualTo(new LocalNetwork("10.244.0.0/21", 24, "172.20.0.0/16", "auto"));
         assertThat(Json.as(Json.toTree(source), ForkSource.class)).isEqualTo(source);
+    }
+
+    @Test
+    void hasTheVeryRangesOfAClusterWithIpv6() {
+        JsonNode list = Json.read(
+                """
+            {"items": [{"metadata": {"name": "a", "labels": {"node-role.kubernetes.io/control-plane": ""},
+                                     "annotations": {"troupe.dev/network": "%s"}},
+                        "status": {"nodeInfo": {"kubeletVersion": "v1-troupe"}}}]}
+            """.formatted(NetworkChange.annotation(ClusterNetwork.of("fd17::/64", "fd96::/108", 24, 80))));
+
+        ForkSource source = ForkSource.of(list, "fd96::/108", 1);
+
+        assertThat(source.network()).isEqualTo(new LocalNetwork("fd17::/64", 24, "fd96::/108", "auto", 80));
+        assertThat(source.nodes().getFirst().original().podSubnet()).isEqualTo("fd17::/80");
     }
 
     @Test

@@ -39,4 +39,23 @@ public record NodeContext(
         Map<String, Quantity> allocatable,
         Confinement confinement,
         NodeFeatures features,
-        PodPaths paths) {}
+        PodPaths paths) {
+
+    /** The same node with other addresses. */
+    public NodeContext at(List<String> others) {
+        return new NodeContext(
+                name,
+                others,
+                clusterDns,
+                clusterDomain,
+                hostDns,
+                hostsFile,
+                cgroupRoot,
+                memoryBytes,
+                swap,
+                allocatable,
+                confinement,
+                features,
+                paths);
+    }
+}

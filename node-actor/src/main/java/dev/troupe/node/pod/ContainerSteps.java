@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops containers. */
@@ -48,7 +49,7 @@ final class ContainerSteps {
     private final ContainerRuntime runtime;
     private final VolumeManager volumes;
     private final PodAssignments assignments;
-    private final NodeContext node;
+    private final Supplier<NodeContext> node;
     private final ObjectLookup objects;
     private final PodCgroups cgroups;
     private final ResizeSteps resizes;
@@ -62,7 +63,7 @@ final class ContainerSteps {
             ContainerRuntime runtime,
             VolumeManager volumes,
             PodAssignments assignments,
-            NodeContext node,
+            Supplier<NodeContext> node,
             ObjectLookup objects,
             PodCgroups cgroups,
             ResizeSteps resizes,
@@ -98,10 +99,10 @@ final class ContainerSteps {
             Map<String, Path> mounted,
             PodEvents events) {
         ContainerPlan plan = new ContainerPlan(
-                withGroupsOfVolumes(pod), node, objects, cgroups.oomVictims(), files(mounted), step.round());
+                withGroupsOfVolumes(pod), node.get(), objects, cgroups.oomVictims(), files(mounted), step.round());
         List<String> addresses =
                 observed.readySandbox().map(ObservedPodState.Sandbox::addresses).orElse(List.of());
-        List<String> shown = addresses.isEmpty() ? node.addresses() : addresses;
+        List<String> shown = addresses.isEmpty() ? node.get().addresses() : addresses;
         String target = observed.latest(plan.targetOf(container))
                 .filter(ObservedPodState.Instance::running)
                 .map(ObservedPodState.Instance::id)
@@ -119,7 +120,10 @@ final class ContainerSteps {
                                     image.orElse(null),
                                     target);
                             folders.prepare(
-                                    pod, container.getName(), step.attempt(), HostsFile.content(pod, shown, node));
+                                    pod,
+                                    container.getName(),
+                                    step.attempt(),
+                                    HostsFile.content(pod, shown, node.get()));
                             resizes.makeWay(pod);
                             return folders.showLogs(config);
                         },
@@ -136,7 +140,7 @@ final class ContainerSteps {
                             step,
                             pod,
                             NamespacedPods.container(pod, container, config, ids),
-                            NamespacedPods.sandbox(pod, SandboxPlan.config(pod, sandbox, node), ids),
+                            NamespacedPods.sandbox(pod, SandboxPlan.config(pod, sandbox, node.get()), ids),
                             place,
                             events);
                 })
@@ -270,8 +274,7 @@ final class ContainerSteps {
     }
 
     private String address(ObservedPodState observed) {
-        return observed.address(
-                node.addresses().isEmpty() ? "" : node.addresses().getFirst());
+        return observed.address(node.get().addresses().stream().findFirst().orElse(""));
     }
 
     private Duration left(Instant deadline) {

@@ -31,7 +31,8 @@ final class ObservationLoop {
         this.observer = new Observer(
                 worker.dependencies().runtime(),
                 worker.uid(),
-                worker.dependencies().nodeName());
+                worker.dependencies().nodeName(),
+                worker.dependencies().primaryFamily());
         this.tracker = tracker;
         this.agent = agent;
     }

@@ -1,5 +1,7 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.port.ContainerFilter;
@@ -13,6 +15,7 @@ import dev.troupe.node.port.SandboxSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,11 +36,13 @@ final class Observer {
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
     private final ContainerRuntime runtime;
+    private final IpFamily primary;
     private final Map<String, String> labels;
     private final Map<String, ContainerStatus> containers = new ConcurrentHashMap<>();
     private final Map<String, SandboxStatus> sandboxes = new ConcurrentHashMap<>();
 
-    Observer(ContainerRuntime runtime, String podUid, String nodeName) {
+    Observer(ContainerRuntime runtime, String podUid, String nodeName, IpFamily primary) {
+        this.primary = primary;
         this.runtime = runtime;
         this.labels = Map.of(Labels.POD_UID, podUid, Labels.NODE, nodeName);
     }
@@ -103,7 +108,7 @@ final class Observer {
             SandboxStatus status = sandboxes.get(summary.id());
             if (status != null) {
                 seen.add(new ObservedPodState.Sandbox(
-                        status.id(), status.identity().attempt(), status.ready(), status.addresses()));
+                        status.id(), status.identity().attempt(), status.ready(), primaryFirst(status.addresses())));
             }
         }
         List<ObservedPodState.Instance> instances = new ArrayList<>();
@@ -114,6 +119,14 @@ final class Observer {
             }
         }
         return new ObservedPodState(seen, instances);
+    }
+
+    /** containerd puts IPv4 first, whatever the order of the network's ranges is. */
+    private List<String> primaryFirst(List<String> addresses) {
+        boolean turned = addresses.size() == 2
+                && IpAddress.read(addresses.getLast()).map(IpFamily::of).equals(Optional.of(primary))
+                && !IpAddress.read(addresses.getFirst()).map(IpFamily::of).equals(Optional.of(primary));
+        return turned ? addresses.reversed() : addresses;
     }
 
     private static ObservedPodState.Instance instance(ContainerSummary summary, ContainerStatus status) {

@@ -258,7 +258,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
 
     private void reportStatus(Pod pod, ObservedPodState seen, DesiredPodState goal, Instant now) {
         ObjectNode status = PodStatusPlan.status(
-                pod, api.status(), seen, snapshot(), self.dependencies().host(), now);
+                pod, api.status(), seen, snapshot(), self.dependencies().host().get(), now);
         AssignmentReports.addTo(
                 status, api.status(), pod, self.dependencies().steps().assignments());
         events.waits(pod, status);

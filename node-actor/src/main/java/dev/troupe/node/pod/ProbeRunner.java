@@ -67,7 +67,7 @@ final class ProbeRunner {
     }
 
     private void run(ProbeManager.Slot slot, Pod pod, ObservedPodState seen) {
-        String address = seen.address(dependencies.host().addresses().getFirst());
+        String address = seen.address(dependencies.host().get().addresses().getFirst());
         Container container = Pods.container(pod, slot.container()).orElse(null);
         Probe probe = container == null ? null : slot.kind().of(container);
         if (container != null && probe != null) {

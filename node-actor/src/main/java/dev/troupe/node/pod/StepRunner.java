@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes steps. Shared by all workers; has no state of any pod but its pulls. Its stages never fail. */
@@ -65,7 +66,7 @@ public final class StepRunner {
             PodAssignments assignments,
             ObjectClient objects,
             ObjectLookup lookup,
-            NodeContext node,
+            Supplier<NodeContext> current,
             PodCgroups cgroups,
             ExclusivePodFence exclusives,
             PulledImages pulled,
@@ -78,7 +79,7 @@ public final class StepRunner {
         this.assignments = assignments;
         this.objects = objects;
         this.lookup = lookup;
-        this.node = node;
+        this.node = current.get();
         this.cgroups = cgroups;
         this.exclusives = exclusives;
         this.clock = clock;
@@ -93,7 +94,7 @@ public final class StepRunner {
                 runtime,
                 volumes,
                 assignments,
-                node,
+                current,
                 lookup,
                 cgroups,
                 resizes,

@@ -1,5 +1,6 @@
 package dev.troupe.node.probe;
 
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -31,7 +32,7 @@ final class GrpcCheck {
                     ? new ProbeAnswer.Success()
                     : new ProbeAnswer.Failure("service unhealthy (responded with \"" + status + "\")");
         } catch (StatusRuntimeException e) {
-            String place = host + ":" + port;
+            String place = Authority.of(host, port);
             Status.Code code = e.getStatus().getCode();
             return new ProbeAnswer.Failure(
                     switch (code) {

@@ -80,6 +80,10 @@ final class ProbeClient implements AutoCloseable {
                 .setServer(SocketAddress.inetSocketAddress(address))
                 .setSsl("https".equals(url.getScheme()))
                 .setURI(url.getRawQuery() == null ? path : path + '?' + url.getRawQuery());
+        if (url.getHost().startsWith("[")) {
+            // Vert.x would take the server's address without brackets, and then refuse it.
+            request.setHost(url.getHost()).setPort(port(url));
+        }
         headers.forEach((name, value) -> request.putHeader(name, asOctets(value.strip())));
         Promise<Response> response = Promise.promise();
         // On the loop, the request is written before anything is read: some servers answer without waiting for it.

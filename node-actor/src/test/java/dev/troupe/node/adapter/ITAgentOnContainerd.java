@@ -101,6 +101,7 @@ class ITAgentOnContainerd {
     private ActorRef<NodeAgentSupervisor.Command> startAgent() {
         return testKit.spawn(NodeAgentSupervisor.create(new NodeAgent.Parts(
                 settings,
+                settings::addresses,
                 runtime,
                 cluster,
                 cluster,

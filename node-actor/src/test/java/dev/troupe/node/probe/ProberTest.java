@@ -31,7 +31,11 @@ class ProberTest {
     }
 
     private static HttpServer serve(int status, AtomicReference<String> seen) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        return serve("127.0.0.1", status, seen);
+    }
+
+    private static HttpServer serve(String address, int status, AtomicReference<String> seen) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(address, 0), 0);
         server.createContext("/", exchange -> {
             seen.set(exchange.getRequestURI() + " "
                     + exchange.getRequestHeaders().getFirst("Host") + " "
@@ -41,6 +45,17 @@ class ProberTest {
         });
         server.start();
         return server;
+    }
+
+    @Test
+    void httpGetReachesAnIpv6Address() throws IOException {
+        AtomicReference<String> seen = new AtomicReference<>("");
+        HttpServer server = serve("::1", 204, seen);
+        int port = server.getAddress().getPort();
+        assertThat(ask("{\"httpGet\":{\"port\":\"web\",\"host\":\"::1\"}}", port))
+                .isEqualTo(new ProbeAnswer.Success());
+        assertThat(seen.get()).isEqualTo("/ [::1]:" + port + " null");
+        server.stop(0);
     }
 
     @Test

@@ -1,13 +1,21 @@
 package dev.troupe.server.network;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.IpRanges;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.Timestamps;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.NetworkChange;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +46,16 @@ final class FamilyReport {
 
     void start() {
         families.cluster().listen(network -> {
-            boolean needed = network.families().size() > 1 || !addresses.has(network.families().getFirst());
+            boolean needed = network.families().size() > 1
+                    || !addresses.has(network.families().getFirst());
             if (needed && !started.getAndSet(true)) {
                 context.system()
                         .scheduler()
                         .scheduleWithFixedDelay(
-                                Duration.ZERO, INTERVAL, this::lookUnlessBusy, context.system().executionContext());
+                                Duration.ZERO,
+                                INTERVAL,
+                                this::lookUnlessBusy,
+                                context.system().executionContext());
             }
         });
     }
@@ -74,7 +86,8 @@ final class FamilyReport {
     }
 
     private void write(String subresource, WriteRequest.PatchType type, ObjectNode patch) {
-        WriteOptions options = WriteOptions.internal("node-agent", context.clock().instant());
+        WriteOptions options =
+                WriteOptions.internal("node-agent", context.clock().instant());
         context.objects()
                 .write(new WriteRequest.Patch(key, subresource, type, Json.write(patch), options))
                 .toCompletableFuture()

@@ -3,6 +3,7 @@ package dev.troupe.server.network;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
@@ -25,9 +26,12 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Props;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The pod network of this node and its connection to those of other nodes.
@@ -37,8 +41,12 @@ import org.apache.pekko.actor.typed.Props;
  * @param network of this node's pods, in the primary family
  * @param cniConfig the folder from which the runtime reads it
  * @param families the address families that this node uses, with their ranges
+ * @param addresses this node's own
  */
-public record OverlayWiring(boolean enabled, Vtep vtep, PodNetwork network, Path cniConfig, NodeFamilies families) {
+public record OverlayWiring(
+        boolean enabled, Vtep vtep, PodNetwork network, Path cniConfig, NodeFamilies families, OwnAddresses addresses) {
+    private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(OverlayWiring.class);
 
     /** The network device that connects this node's pods. */
     public String bridge() {
@@ -77,6 +85,10 @@ public record OverlayWiring(boolean enabled, Vtep vtep, PodNetwork network, Path
                 Vtep.macOf(node.address()),
                 network.mtuBytes(),
                 own);
+        List<String> configured = config.getStringList("troupe.node.addresses");
+        OwnAddresses addresses = new OwnAddresses(
+                configured.isEmpty() ? List.of(node.address()) : configured,
+                family -> MachineNetwork.beside(node.address(), family));
         if (!NetworkSwitches.from(config).enabled(NetworkPart.POD_NETWORK)) {
             // The ranges are not checked: the other plugin's devices and routes lie in them.
             return new OverlayWiring(
@@ -84,7 +96,8 @@ public record OverlayWiring(boolean enabled, Vtep vtep, PodNetwork network, Path
                     vtep,
                     network,
                     cniConfig,
-                    new NodeFamilies(ranges, own, family -> new HostFamilies().require(family.family())));
+                    new NodeFamilies(ranges, own, family -> new HostFamilies().require(family.family())),
+                    addresses);
         }
         NodeFamilies families = new NodeFamilies(ranges, own, family -> {
             MachineNetwork.require(family.pods().toString(), family.services().toString(), node.address());
@@ -92,16 +105,21 @@ public record OverlayWiring(boolean enabled, Vtep vtep, PodNetwork network, Path
         });
         new LinuxPodNetwork(network.with(families.subnets()), cniConfig).install();
         Vtep chosen = vtep.by(VtepFactory.choose(overlay.vtep(), vtep));
-        return new OverlayWiring(true, chosen, network, cniConfig, families);
+        return new OverlayWiring(true, chosen, network, cniConfig, families, addresses);
     }
 
     /** The agent's settings, with this network's values for the Node object. */
     Config enrol(Config agent) {
         // A further pod would find no address.
-        long mostPods = Math.min(agent.getInt("max-pods"), PodNetwork.podAddresses(vtep.subnet()));
+        long mostPods = families.subnets().networks().stream()
+                .mapToLong(PodNetwork::podAddresses)
+                .reduce(agent.getInt("max-pods"), Math::min);
+        addresses.look(families.current());
         Config withSubnet = agent.withValue("max-pods", ConfigValueFactory.fromAnyRef(mostPods))
+                .withValue("addresses", ConfigValueFactory.fromIterable(addresses.get()))
                 .withValue(
-                        "pod-cidr", ConfigValueFactory.fromAnyRef(vtep.subnet().toString()));
+                        "pod-cidr",
+                        ConfigValueFactory.fromAnyRef(families.subnets().toString()));
         return enabled
                 ? withSubnet.withValue(
                         "annotations." + ConfigUtil.quoteString(PeerClaim.MAC_ANNOTATION),
@@ -127,6 +145,38 @@ public record OverlayWiring(boolean enabled, Vtep vtep, PodNetwork network, Path
                 context.feed(),
                 context.blocking());
         context.system().systemActorOf(Overlay.create(parts), "overlay", Props.empty());
+    }
+
+    /**
+     * Gives new pods an address of a family that is added later. Call it after all other parts have started: their rules for
+     * a family must exist before its first pod.
+     */
+    void offerAddedFamily(NetworkContext context) {
+        families.forEach(family -> {
+            if (enabled && !family.equals(families.primary())) {
+                install(context);
+            }
+        });
+        new FamilyReport(context, families, addresses).start();
+    }
+
+    private void install(NetworkContext context) {
+        try {
+            new LinuxPodNetwork(network.with(families.subnets()), cniConfig).install();
+        } catch (IOException e) {
+            LOG.warn("new pods get no second address yet, retrying: {}", Failures.text(e));
+            context.system()
+                    .scheduler()
+                    .scheduleOnce(
+                            RETRY,
+                            () -> context.blocking().execute(() -> install(context)),
+                            context.system().executionContext());
+        }
+    }
+
+    /** The addresses of this node, the primary one first. It may gain one. */
+    public List<String> nodeAddresses() {
+        return addresses.get();
     }
 
     private static void listen(String device, Runnable listener) {

@@ -37,5 +37,6 @@ public record PodNetworking(OverlayWiring overlay, ServiceProxyWiring proxy, Dns
         LoadBalancerWiring.start(context);
         policies.start(context, withStaticPods, overlay, dns.address());
         IngressWiring.start(context);
+        overlay.offerAddedFamily(context);
     }
 }

@@ -285,7 +285,7 @@ final class SimulatedHost {
     }
 
     private String nextAddress() {
-        long usable = pods.size() - 2;
+        long usable = (1L << Math.min(pods.base().bits() - pods.prefixLength(), Integer.SIZE)) - 2;
         return pods.address(addresses++ % usable + 1).toString();
     }
 }

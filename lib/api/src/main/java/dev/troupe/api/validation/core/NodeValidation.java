@@ -72,7 +72,10 @@ public final class NodeValidation implements KindValidation {
         JsonNode before = Fields.object(old, "spec");
         JsonNode after = Fields.object(next, "spec");
         JsonNode cidrs = Fields.list(before, "podCIDRs");
-        if (!cidrs.isEmpty() && !cidrs.equals(Fields.list(after, "podCIDRs"))) {
+        JsonNode changed = Fields.list(after, "podCIDRs");
+        // Unlike in Kubernetes, a node gets a subnet of the second family without being deleted.
+        boolean added = cidrs.size() == 1 && changed.size() == 2 && cidrs.get(0).equals(changed.get(0));
+        if (!cidrs.isEmpty() && !cidrs.equals(changed) && !added) {
             errors.forbidden(POD_CIDRS, "node updates may not change podCIDR except from \"\" to valid");
         }
         String provider = Fields.text(before, "providerID");

@@ -76,6 +76,10 @@ class ClusterKindsValidationTest {
     void givesANodeItsSubnetOnce() {
         assertThat(update(node("{}"), node("{podCIDR: 10.1.0.0/24, podCIDRs: [10.1.0.0/24]}")))
                 .isEmpty();
+        assertThat(update(node("{podCIDRs: [10.1.0.0/24]}"), node("{podCIDRs: [10.1.0.0/24, 'fd17::/64']}")))
+                .isEmpty();
+        assertThat(update(node("{podCIDRs: [10.1.0.0/24, 'fd17::/64']}"), node("{podCIDRs: [10.1.0.0/24]}")))
+                .hasSize(1);
         assertThat(update(node("{podCIDRs: [10.1.0.0/24]}"), node("{podCIDRs: [10.2.0.0/24]}")))
                 .containsExactly(
                         "spec.podCIDRs: Forbidden: node updates may not change podCIDR except from \"\" to valid");
