@@ -76,14 +76,14 @@ final class ProbeClient implements AutoCloseable {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(url.getHost()), port(url));
 
         String path = url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
+        // Vert.x refuses a server whose name is an IPv6 address without brackets.
+        SocketAddress server = url.getHost().startsWith("[")
+                ? SocketAddress.inetSocketAddress(port(url), url.getHost())
+                : SocketAddress.inetSocketAddress(address);
         RequestOptions request = new RequestOptions()
-                .setServer(SocketAddress.inetSocketAddress(address))
+                .setServer(server)
                 .setSsl("https".equals(url.getScheme()))
                 .setURI(url.getRawQuery() == null ? path : path + '?' + url.getRawQuery());
-        if (url.getHost().startsWith("[")) {
-            // Vert.x would take the server's address without brackets, and then refuse it.
-            request.setHost(url.getHost()).setPort(port(url));
-        }
         headers.forEach((name, value) -> request.putHeader(name, asOctets(value.strip())));
         Promise<Response> response = Promise.promise();
         // On the loop, the request is written before anything is read: some servers answer without waiting for it.

@@ -66,7 +66,7 @@ class ITAgentOnContainerd {
 
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
     private final RecordedEvents events = new RecordedEvents();
-    private ActorTestKit testKit;
+    private final ActorTestKit testKit = ActorTestKit.create();
     private NodeAgentSettings settings;
     private ActorRef<NodeAgentSupervisor.Command> agent;
 
@@ -85,7 +85,6 @@ class ITAgentOnContainerd {
     @BeforeEach
     void open() {
         settings = settings("");
-        testKit = ActorTestKit.create();
         agent = startAgent();
     }
 
