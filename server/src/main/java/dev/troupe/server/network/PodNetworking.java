@@ -37,6 +37,7 @@ public record PodNetworking(OverlayWiring overlay, ServiceProxyWiring proxy, Dns
         LoadBalancerWiring.start(context);
         policies.start(context, withStaticPods, overlay, dns.address());
         IngressWiring.start(context);
+        GatewayWiring.start(context);
         overlay.offerAddedFamily(context);
     }
 }
