@@ -131,7 +131,7 @@ public final class WebhookClient {
                 .putHeader("User-Agent", "kube-apiserver-admission");
         if (address.service() != null) {
             ServiceEndpoints.Address endpoint = services.endpoint(address.service(), address.port());
-            options.setServer(SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()));
+            options.setServer(SocketAddress.inetSocketAddress(endpoint.port(), Authority.bracketed(endpoint.host())));
         }
         proxy(address).ifPresent(proxy -> options.setProxyOptions(options(proxy)));
         if (traceparent != null) {

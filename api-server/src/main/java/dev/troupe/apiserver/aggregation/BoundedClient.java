@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.aggregation;
 
+import dev.troupe.api.Authority;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Future;
@@ -86,7 +87,7 @@ final class BoundedClient {
         RemoteUser.set(headers, user);
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
-                .setServer(SocketAddress.inetSocketAddress(backend.port(), backend.host()))
+                .setServer(SocketAddress.inetSocketAddress(backend.port(), Authority.bracketed(backend.host())))
                 .setHost(host)
                 .setPort(backend.port())
                 .setSsl(true)

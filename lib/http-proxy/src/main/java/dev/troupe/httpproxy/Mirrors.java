@@ -30,7 +30,7 @@ final class Mirrors {
         }
         bytes += cost;
         RequestOptions options = new RequestOptions()
-                .setHost(backend.host())
+                .setHost(backend.bracketed())
                 .setPort(backend.port())
                 .setSsl(backend.protocol() == Backend.Protocol.HTTPS)
                 .setConnectTimeout(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS))

@@ -180,7 +180,7 @@ public final class ReverseProxy {
         String name = named ? backend.name() : serverName;
         return name == null
                 ? options
-                : options.setServer(SocketAddress.inetSocketAddress(backend.port(), backend.host()))
+                : options.setServer(SocketAddress.inetSocketAddress(backend.port(), backend.bracketed()))
                         .setHost(name);
     }
 

@@ -107,7 +107,14 @@ public final class NetworkChange {
     }
 
     private static void checkAdded(NodeView node, ClusterNetwork wanted) {
-        IpNetwork.read(node.spec().podCIDR()).ifPresent(wanted::subnets);
+        List<String> has = node.spec().podCIDRs();
+        IpNetwork.read(node.spec().podCIDR()).map(wanted::subnets).ifPresent(subnets -> {
+            // After a restore, nodes may use a family that the ConfigMap does not name.
+            if (has.size() > 1 && !subnets.toString().equals(String.join(",", has))) {
+                throw new IllegalArgumentException(
+                        "node " + node.metadata().name() + " has the subnet " + has.getLast() + " already");
+            }
+        });
         for (String text : node.status().addresses()) {
             IpAddress.read(text)
                     .flatMap(address -> Stream.of(wanted.pods(), wanted.services())
