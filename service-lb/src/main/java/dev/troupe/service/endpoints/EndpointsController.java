@@ -17,6 +17,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.plan.ClusterIps;
 import dev.troupe.service.plan.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,12 +32,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the Endpoints and EndpointSlices of all Services in step with their pods. A change marks the Services that it
  * concerns, and these are compared again; no state is kept that could not be observed again.
  */
 public final class EndpointsController implements Reconciler<ResourceKey> {
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointsController.class);
     private static final ResourceKey API = new ResourceKey(Resources.SERVICES, "default", "kubernetes");
     private static final Set<String> OURS = Set.of(EndpointsPlan.MANAGER, EndpointsPlan.MIRRORER);
     private static final String SKIP_LABEL = "endpointslice.kubernetes.io/skip-mirror";
@@ -50,6 +54,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
     private final ObjectWriter slices;
     private final int apiPort;
     private final Map<ResourceKey, Map<String, String>> selectors = new HashMap<>();
+    private boolean apiUnreachable;
 
     /**
      * Runs once in a cluster.
@@ -166,7 +171,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         }
         EndpointsPlan plan;
         if (key.equals(API)) {
-            plan = EndpointsPlan.ofAddresses(service.tree(), controlNodes(), apiPort);
+            plan = apiPlan(service.tree());
         } else {
             FeedFilter pods =
                     FeedFilter.of(Resources.PODS).inNamespace(key.namespace()).matching(pod -> matches(selector, pod));
@@ -179,6 +184,21 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         }
         return write(endpointsKey(key), plan.endpoints())
                 .thenCombine(writeSlices(key, plan.slices()), ReconcileResult::and);
+    }
+
+    private EndpointsPlan apiPlan(JsonNode service) {
+        List<String> addresses = controlNodes();
+        EndpointsPlan plan = EndpointsPlan.ofAddresses(service, addresses, apiPort);
+        boolean unreachable = !addresses.isEmpty() && !plan.endpoints().has("subsets");
+        if (unreachable && !apiUnreachable) {
+            LOG.warn(
+                    "pods cannot reach the API through the Service kubernetes: its family is {}, and the control nodes"
+                            + " have only the addresses {}",
+                    ClusterIps.families(service).getFirst().apiName(),
+                    addresses);
+        }
+        apiUnreachable = unreachable;
+        return plan;
     }
 
     private String zoneOf(String node) {
