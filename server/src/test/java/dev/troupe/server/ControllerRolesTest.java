@@ -98,6 +98,7 @@ class ControllerRolesTest {
                     List.of("system:controller:endpoint-controller", "system:controller:endpointslice-controller")),
             Map.entry("IngressStatusController", List.of("system:controller:ingress-status-controller")),
             Map.entry("ServiceAllocationRepairer", List.of("system:controller:service-ip-repair-controller")),
+            Map.entry("ServiceCidrController", List.of("system:controller:service-cidrs-controller")),
             Map.entry("LoadBalancerIpController", List.of("system:controller:service-controller")),
             Map.entry("NodeLifecycleController", List.of("system:controller:node-controller")),
             Map.entry("LostNodePods", List.of("system:controller:pod-garbage-collector")),
