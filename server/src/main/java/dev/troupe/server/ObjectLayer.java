@@ -25,6 +25,7 @@ import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.resource.ObjectSharding;
 import dev.troupe.resource.custom.CustomKinds;
 import dev.troupe.resource.event.ObjectEventRecorder;
+import dev.troupe.resource.plan.ResourceStrategy;
 import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaClient;
 import dev.troupe.server.settings.FollowedNetwork;
@@ -97,13 +98,11 @@ record ObjectLayer(
         CompletableFuture<Controller.Context> context = new CompletableFuture<>();
         CompletableFuture<ResourceMetrics> metrics = new CompletableFuture<>();
         CompletableFuture<MetricAdapters> adapters = new CompletableFuture<>();
-        ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         AccessControl access = AccessControl.of(config, users, feed, clock);
         ObjectSharding entities = ObjectSharding.start(
                 system,
                 kinds,
-                KindRegistry.strategies(
-                        () -> ranges.allocator(context::join), ranges.clusterIps(() -> feed), access.roles()),
+                strategiesOf(config, feed, context, access),
                 controllersOf(system, kinds, metrics, adapters),
                 context::join,
                 persistence.journal(),
@@ -112,21 +111,12 @@ record ObjectLayer(
                 clock);
 
         QuotaCharges quotas = new QuotaCharges(system, clock);
-        ObjectClient objects = new QuotaClient(
-                new TokenRequests(
-                        new MemberRemoval(entities, persistence::group),
-                        access.accounts().issuer()),
-                feed,
-                kinds,
-                quotas);
+        ObjectClient objects = new QuotaClient(stored(entities, persistence, access), feed, kinds, quotas);
         ComponentAuthorizer authorizer = new ComponentAuthorizer(access.roles(), feed, clock);
         EventRecorder events =
                 new ObjectEventRecorder(authorizer.check(objects, EventRecorder.NONE), clock, node.name());
         HookTable hooks = AdmissionChain.hooks(objects, feed, kinds, access.authorizer());
-        AdmissionSettings admission = ApiServerSettings.from(config).admission();
-        TimeLimit limit = new TimeLimit(clock, false);
-        ObjectClient admitted =
-                AdmissionChain.before(objects, feed, kinds, admission, hooks, limit, AuditAnnotations.NONE);
+        ObjectClient admitted = admitted(objects, feed, kinds, config, hooks, clock);
         context.complete(authorizer.context(new CountingClient(admitted), events));
         return new ObjectLayer(
                 persistence,
@@ -144,6 +134,26 @@ record ObjectLayer(
                 context.join(),
                 metrics,
                 adapters);
+    }
+
+    private static ObjectClient stored(ObjectSharding entities, Persistence persistence, AccessControl access) {
+        return new TokenRequests(
+                new MemberRemoval(entities, persistence::group),
+                access.accounts().issuer());
+    }
+
+    private static ObjectClient admitted(
+            ObjectClient objects, ChangeFeed feed, Kinds kinds, Config config, HookTable hooks, InstantSource clock) {
+        AdmissionSettings admission = ApiServerSettings.from(config).admission();
+        TimeLimit limit = new TimeLimit(clock, false);
+        return AdmissionChain.before(objects, feed, kinds, admission, hooks, limit, AuditAnnotations.NONE);
+    }
+
+    private static Map<String, ResourceStrategy> strategiesOf(
+            Config config, ChangeFeed feed, CompletableFuture<Controller.Context> context, AccessControl access) {
+        ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
+        return KindRegistry.strategies(
+                () -> ranges.allocator(context::join), ranges.clusterIps(() -> feed), access.roles());
     }
 
     private static Map<String, Controller> controllersOf(
