@@ -1,0 +1,233 @@
+package dev.troupe.vxlan.encryption;
+
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.ActorRef;
+import dev.troupe.protocol.time.BackOff;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.time.Duration;
+import dev.troupe.protocol.network.EncryptionKeys;
+import java.util.concurrent.Executor;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.api.Failures;
+import java.io.IOException;
+import dev.troupe.controller.InformerBehavior;
+import java.time.InstantSource;
+import dev.troupe.api.Json;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.api.view.NodeView;
+import org.jspecify.annotations.Nullable;
+import dev.troupe.protocol.object.ObjectClient;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Objects;
+import java.util.Optional;
+import dev.troupe.vxlan.encryption.plan.Report;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import java.util.TreeMap;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+
+/**
+ * Keeps this node's tunnels as the Node objects describe them, and its own Node up to date with its key and condition. It
+ * starts with the nodes that were known last, so it needs no control plane.
+ */
+public final class Encryption extends InformerBehavior<Encryption.Command> {
+    /** Finds what others have changed in the kernel, new sessions, and keys that are too old. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    /** After a change, handshakes are under way, and pods may still be starting with the former MTU. */
+    private static final Duration SETTLING = Duration.ofSeconds(1);
+
+    private static final int LOOKS_AFTER_THE_END = 12;
+    private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(Encryption.class), "encryption");
+
+    private final Parts parts;
+    private final TimerScheduler<Command> timers;
+    private final SortedMap<String, Member> members = new TreeMap<>();
+    private @Nullable NodeView self;
+    private boolean complete;
+    private boolean busy;
+    private boolean again;
+    private int clearLooks;
+
+    /** Messages of this actor. */
+    public sealed interface Command {}
+
+    /** Says that {@link Parts#wanted} has changed. */
+    public record Changed() implements Command {}
+
+    private record NodeChanged(Change change) implements Command {}
+
+    private record Complete() implements Command {}
+
+    private record Look() implements Command {}
+
+    private record Looked(TunnelKeeper.@Nullable Outcome outcome, @Nullable Throwable failure) implements Command {}
+
+    /** This node's end of the tunnels, and whether the cluster uses them. */
+    public record Wanted(Tunnel tunnel, boolean on) {}
+
+    /**
+     * The dependencies of the actor.
+     *
+     * @param node this node's name
+     * @param blocking runs tasks that block
+     */
+    public record Parts(
+            String node,
+            Supplier<Wanted> wanted,
+            TunnelKeeper keeper,
+            ObjectClient objects,
+            ChangeFeed feed,
+            InstantSource clock,
+            Executor blocking) {}
+
+    /** Creates an actor that restarts with a back-off after a failure. */
+    public static Behavior<Command> create(Parts parts) {
+        Behavior<Command> actor =
+                Behaviors.setup(context -> Behaviors.withTimers(timers -> new Encryption(context, timers, parts)));
+        return Behaviors.supervise(actor).onFailure(BackOff.HOST.restart());
+    }
+
+    private Encryption(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
+        super(context, Command.class);
+        this.parts = parts;
+        this.timers = timers;
+        ActorRef<Command> own = context.getSelf();
+        parts.keeper().whenEnded(() -> own.tell(new Look()));
+        follow(parts.feed(), List.of(Resources.NODES), NodeChanged::new, new Complete());
+        own.tell(new Changed());
+    }
+
+    @Override
+    protected void on(Command command) {
+        switch (command) {
+            case Changed _ -> {
+                clearLooks = 0;
+                timers.startTimerWithFixedDelay("poll", new Look(), POLL_INTERVAL);
+                lookTwice();
+            }
+            case NodeChanged changed -> changed(changed.change());
+            case Complete _ -> {
+                complete = true;
+                lookTwice();
+            }
+            case Look _ -> look();
+            case Looked looked -> looked(looked);
+        }
+    }
+
+    private void changed(Change change) {
+        String name = change.object().key().name();
+        NodeView node = change.type() == Change.Type.DELETED ? null : change.object().asNode();
+        Member member = node == null ? null : Member.of(node);
+        Member former = member == null ? members.remove(name) : members.put(name, member);
+        String retired = retiredKey();
+        if (name.equals(parts.node())) {
+            self = node;
+        }
+        if (complete && !(Objects.equals(member, former) && retired.equals(retiredKey()))) {
+            lookTwice();
+        }
+    }
+
+    private String retiredKey() {
+        return self == null ? "" : self.metadata().annotation(EncryptionKeys.RETIRED_KEY);
+    }
+
+    private void lookTwice() {
+        look();
+        timers.startSingleTimer("settled", new Look(), SETTLING);
+    }
+
+    private void look() {
+        if (busy) {
+            again = true;
+            return;
+        }
+        busy = true;
+        List<Member> all = complete ? List.copyOf(members.values()) : null;
+        String retired = retiredKey();
+        getContext().pipeToSelf(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Looked::new);
+    }
+
+    private TunnelKeeper.Outcome keep(@Nullable List<Member> all, String retired) {
+        Wanted wanted = parts.wanted().get();
+        try {
+            return wanted.on()
+                    ? parts.keeper().encrypt(wanted.tunnel(), all, retired)
+                    : parts.keeper().clear(wanted.tunnel());
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private void looked(Looked looked) {
+        busy = false;
+        TunnelKeeper.Outcome outcome = looked.outcome();
+        if (outcome == null) {
+            Throwable failure = Objects.requireNonNull(looked.failure());
+            FAILURES.warn("update", "the tunnel to other nodes", failure);
+            report(Report.failed(Failures.text(failure)));
+            // Not at once: a wireguard-go that cannot start would be started in a loop.
+            if (again) {
+                timers.startSingleTimer("settled", new Look(), SETTLING);
+            }
+        } else {
+            boolean said = publish(outcome.key());
+            said &= report(outcome.report());
+            if (said && outcome.report().equals(Report.OFF) && ++clearLooks >= LOOKS_AFTER_THE_END) {
+                timers.cancel("poll");
+            }
+            if (again) {
+                look();
+            }
+        }
+        again = false;
+    }
+
+    /** Returns whether the Node has this key already. */
+    private boolean publish(String key) {
+        if (self == null) {
+            return false;
+        }
+        if (self.metadata().annotation(EncryptionKeys.PUBLIC_KEY).equals(key)) {
+            return true;
+        }
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").putObject("annotations").put(EncryptionKeys.PUBLIC_KEY, key.isEmpty() ? null : key);
+        write("", WriteRequest.PatchType.MERGE, patch);
+        return false;
+    }
+
+    /** Returns whether the Node has this condition already. */
+    private boolean report(Report report) {
+        Optional<ObjectNode> patch = self == null ? Optional.empty() : report.patch(self, parts.clock().instant());
+        patch.ifPresent(status -> write("status", WriteRequest.PatchType.STRATEGIC, status));
+        return patch.isEmpty();
+    }
+
+    /** The next look repeats a write that has failed. */
+    private void write(String subresource, WriteRequest.PatchType type, ObjectNode patch) {
+        ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, parts.node());
+        WriteOptions options = WriteOptions.internal("node-encryption", parts.clock().instant());
+        parts.objects()
+                .write(new WriteRequest.Patch(key, subresource, type, Json.write(patch), options))
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        FAILURES.warn("report the encryption of", key, failure);
+                    }
+                });
+    }
+}

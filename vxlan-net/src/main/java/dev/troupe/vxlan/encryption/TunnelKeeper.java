@@ -1,0 +1,148 @@
+package dev.troupe.vxlan.encryption;
+
+import java.time.Duration;
+import dev.troupe.vxlan.encryption.plan.EncryptionRules;
+import dev.troupe.protocol.log.FailureLog;
+import java.io.IOException;
+import java.time.InstantSource;
+import dev.troupe.api.IpFamily;
+import dev.troupe.vxlan.encryption.plan.KeyStep;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.vxlan.encryption.plan.Mesh;
+import org.jspecify.annotations.Nullable;
+import dev.troupe.vxlan.encryption.plan.PeerPlan;
+import dev.troupe.vxlan.encryption.plan.Report;
+import dev.troupe.vxlan.encryption.plan.RoutePlan;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.port.TunnelKernel;
+import dev.troupe.vxlan.encryption.port.TunnelStore;
+import dev.troupe.vxlan.encryption.plan.WireGuardState;
+
+/** Brings the host's tunnel to the state that the plans want. Blocking; one call runs at a time. */
+public final class TunnelKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(TunnelKeeper.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "encryption");
+
+    private final TunnelKernel kernel;
+    private final TunnelStore store;
+    private final Duration keyLifetime;
+    private final InstantSource clock;
+    private TunnelStore.@Nullable Known known;
+
+    /**
+     * What the Node should say.
+     *
+     * @param key the public key; empty for none
+     */
+    public record Outcome(String key, Report report) {}
+
+    /** @param keyLifetime zero for no end */
+    public TunnelKeeper(TunnelKernel kernel, TunnelStore store, Duration keyLifetime, InstantSource clock) {
+        this.kernel = kernel;
+        this.store = store;
+        this.keyLifetime = keyLifetime;
+        this.clock = clock;
+    }
+
+    /** Whether an earlier run may have left a tunnel. */
+    public boolean hasTraces() {
+        return store.exists();
+    }
+
+    void whenEnded(Runnable listener) {
+        kernel.whenEnded(listener);
+    }
+
+    /** Stops clear packets to the nodes that were known last. It needs neither WireGuard nor the control plane. */
+    public synchronized void guard(Tunnel own) throws IOException {
+        TunnelStore.Known last = known();
+        if (!store.exists()) {
+            store.save(last);
+        }
+        kernel.guard(EncryptionRules.of(own, Mesh.of(own, last.members())));
+    }
+
+    /**
+     * Sets up everything. The rules come first, so that they hold whatever fails after them.
+     *
+     * @param members all nodes; null while they are unknown, for those that were known last
+     * @param retiredKey is replaced if it is this node's
+     */
+    public synchronized Outcome encrypt(Tunnel own, @Nullable List<Member> members, String retiredKey) throws IOException {
+        List<Member> all = members == null ? known().members() : members;
+        Mesh mesh = Mesh.of(own, all);
+        kernel.guard(EncryptionRules.of(own, mesh));
+        remember(new TunnelStore.Known(all, known().learned()));
+        WireGuardState state = kernel.open(own.mtuBytes());
+        for (IpFamily family : RoutePlan.families(own)) {
+            kernel.route(family, RoutePlan.diff(own, family, mesh, kernel.routes(family)));
+        }
+        String published = all.stream()
+                .filter(member -> member.node().equals(own.node()))
+                .map(Member::key)
+                .findFirst()
+                .orElse("");
+        KeyStep.Keys keys = keys(published, retiredKey);
+        if (!state.publicKey().equals(keys.current()) || state.udpPort() != own.udpPort()) {
+            kernel.identify(store.privateKey(), own.udpPort());
+            kernel.change(PeerPlan.pause(state));
+            state = kernel.read();
+            LOG.info("{} encrypts with the public key {}", kernel.implementation(), keys.current());
+        }
+        Map<String, String> learned = PeerPlan.learned(mesh, state, known().learned());
+        kernel.change(PeerPlan.diff(mesh, state, learned, clock.instant()));
+        remember(new TunnelStore.Known(all, learned));
+        resizePods(own);
+        return new Outcome(
+                keys.newest(), Report.of(kernel.implementation(), mesh, PeerPlan.silent(mesh, state, clock.instant())));
+    }
+
+    /** Removes everything, and gives running pods the MTU of a clear network. */
+    public synchronized Outcome clear(Tunnel own) throws IOException {
+        if (store.exists()) {
+            kernel.remove();
+            store.remove();
+            known = null;
+            LOG.info("packets to other nodes are no longer encrypted");
+        }
+        resizePods(own);
+        return new Outcome("", Report.OFF);
+    }
+
+    private KeyStep.Keys keys(String published, String retiredKey) throws IOException {
+        store.take(KeyStep.of(store.keys(), published, retiredKey, keyLifetime, clock.instant()));
+        return store.keys();
+    }
+
+    /** A pod that is just ending must not make the tunnel seem broken. */
+    private void resizePods(Tunnel own) {
+        try {
+            kernel.resizePods(own.pods());
+        } catch (IOException e) {
+            FAILURES.warn("set the MTU of", "running pods", e);
+        }
+    }
+
+    private TunnelStore.Known known() throws IOException {
+        if (known == null) {
+            known = store.known();
+        }
+        return known;
+    }
+
+    /** A full disk must not keep new peers out. */
+    private void remember(TunnelStore.Known now) {
+        try {
+            if (!now.equals(known) || !store.exists()) {
+                store.save(now);
+                known = now;
+            }
+        } catch (IOException e) {
+            FAILURES.warn("save", "the peers of the tunnel", e);
+        }
+    }
+}

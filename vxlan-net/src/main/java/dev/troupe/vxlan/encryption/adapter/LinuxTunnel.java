@@ -1,0 +1,227 @@
+package dev.troupe.vxlan.encryption.adapter;
+
+import dev.troupe.vxlan.encryption.plan.Tunnel;
+import java.util.ArrayList;
+import java.time.Duration;
+import dev.troupe.vxlan.encryption.plan.EncryptionRules;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.io.IOException;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import dev.troupe.host.network.Nftables;
+import java.nio.file.Path;
+import dev.troupe.vxlan.encryption.plan.RoutePlan;
+import java.util.Set;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.vxlan.encryption.port.TunnelKernel;
+import dev.troupe.vxlan.encryption.plan.WireGuardState;
+
+/**
+ * The kernel's WireGuard device, or else a TUN device with wireguard-go. The TUN device is persistent, so its routes stay
+ * while the process is dead.
+ */
+public final class LinuxTunnel implements TunnelKernel {
+    private static final Logger LOG = LoggerFactory.getLogger(LinuxTunnel.class);
+    private static final String KERNEL = "wireguard";
+    private static final String TUN = "tun";
+
+    /** Even the loose filter for reverse paths drops all packets of a device that has no IPv4 address. */
+    private static final String ANY_ADDRESS = "169.254.51.82/32";
+
+    /** One large TCP segment becomes 48 packets at once, and a TUN device drops what its queue of 500 cannot take. */
+    private static final int QUEUE_PACKETS = 2000;
+
+    /** Cuts off the private key. */
+    private static final String DUMP = "wg show \"$0\" dump | sed '1s/^[^\t]*\t//'";
+
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
+    private static final int PEERS_AT_ONCE = 200;
+
+    private final Commands commands;
+    private final String device;
+    private final WireGuardGo process;
+    private final Nftables nftables;
+    private final PodLinks podLinks;
+    private String kind = KERNEL;
+    private String guardScript = "";
+    private String guardListing = "";
+
+    /**
+     * @param prefix a command that runs another one elsewhere, as {@code ip netns exec NAME}; empty for here
+     * @param run the folder for the files of wireguard-go
+     * @param namespaces the folders with the network namespaces of pods
+     */
+    public LinuxTunnel(List<String> prefix, String device, Path run, List<Path> namespaces) {
+        this.commands = new Commands(List.copyOf(prefix));
+        this.device = device;
+        this.process = new WireGuardGo(commands, device, run);
+        this.podLinks = new PodLinks(commands, List.copyOf(namespaces));
+        this.nftables = new Nftables(prefix, LOG::warn);
+    }
+
+    @Override
+    public void whenEnded(Runnable listener) {
+        process.whenEnded(listener);
+    }
+
+    @Override
+    public void guard(String script) throws IOException {
+        if (!script.equals(guardScript) || !listing().equals(guardListing)) {
+            nftables.apply(script);
+            guardListing = listing();
+            guardScript = guardListing.isEmpty() ? "" : script;
+        }
+    }
+
+    private String listing() throws IOException {
+        return commands.attempt("nft", "-s", "list table " + EncryptionRules.TABLE).output();
+    }
+
+    @Override
+    public WireGuardState open(int mtuBytes) throws IOException {
+        if (!WireGuardPrograms.has("wg")) {
+            throw new IOException(WireGuardPrograms.NO_WG);
+        }
+        JsonNode link = link();
+        kind = link.isMissingNode() ? create() : Json.text(link.path("linkinfo"), "info_kind");
+        if (kind.equals(TUN)) {
+            if (!WireGuardPrograms.has(WireGuardGo.PROGRAM)) {
+                throw new IOException(WireGuardPrograms.NO_IMPLEMENTATION);
+            }
+            process.ensure();
+            // It sets an MTU of its own when it starts.
+            link = link();
+        }
+        if (link.path("mtu").asInt() != mtuBytes
+                || !Json.texts(link.path("flags")).contains("UP")
+                || !link.path("addr_info").findValuesAsText("family").contains("inet")) {
+            setUp(mtuBytes);
+        }
+        return read();
+    }
+
+    private JsonNode link() throws IOException {
+        return commands.list("-d", "addr", "show", "dev", device).path(0);
+    }
+
+    private String create() throws IOException {
+        Subprocess.Result made = commands.attempt("ip", "link", "add", "name", device, "type", KERNEL);
+        if (made.ok()) {
+            return KERNEL;
+        }
+        if (!WireGuardPrograms.has(WireGuardGo.PROGRAM)) {
+            throw new IOException(WireGuardPrograms.NO_IMPLEMENTATION);
+        }
+        LOG.info("this kernel cannot create a WireGuard device ({}), so wireguard-go encrypts", made.said());
+        commands.run("", "ip", "tuntap", "add", "dev", device, "mode", TUN);
+        return TUN;
+    }
+
+    /** The main table leads to peers over another device, so a strict filter for reverse paths would drop their packets. */
+    private void setUp(int mtuBytes) throws IOException {
+        commands.run("", "sh", "-c", "echo 2 > \"/proc/sys/net/ipv4/conf/$0/rp_filter\"", device);
+        route(
+                IpFamily.V4,
+                List.of(
+                        "addr replace " + ANY_ADDRESS + " dev " + device + " scope host",
+                        "link set dev " + device + " mtu " + mtuBytes + " txqueuelen " + QUEUE_PACKETS + " up"));
+    }
+
+    @Override
+    public String implementation() {
+        return kind.equals(TUN) ? WireGuardGo.PROGRAM : "the kernel's WireGuard";
+    }
+
+    @Override
+    public WireGuardState read() throws IOException {
+        Subprocess.Result dump = Subprocess.run(commands.line(List.of("sh", "-c", DUMP, device)), "", ANSWER_LIMIT);
+        if (!dump.ok() || dump.output().isBlank()) {
+            if (dump.exitCode() < 0) {
+                // It hangs; the next look starts another one.
+                process.stop();
+            }
+            throw new IOException("cannot read the device " + device + ": " + dump.errors().strip());
+        }
+        return WireGuardState.parse(dump.output());
+    }
+
+    @Override
+    public void identify(String privateKey, int udpPort) throws IOException {
+        commands.run(privateKey, "wg", "set", device, "private-key", "/dev/stdin");
+        if (read().udpPort() != udpPort) {
+            commands.run("", "wg", "set", device, "listen-port", Integer.toString(udpPort));
+        }
+    }
+
+    @Override
+    public void change(List<List<String>> steps) throws IOException {
+        for (int first = 0; first < steps.size(); first += PEERS_AT_ONCE) {
+            List<String> command = new ArrayList<>(List.of("wg", "set", device));
+            steps.stream().skip(first).limit(PEERS_AT_ONCE).forEach(command::addAll);
+            Subprocess.Result changed = commands.attempt(command.toArray(String[]::new));
+            if (!changed.ok()) {
+                throw new IOException("cannot change the peers of " + device + ": " + changed.said());
+            }
+        }
+    }
+
+    @Override
+    public RoutePlan.State routes(IpFamily family) throws IOException {
+        Set<Integer> rules = new HashSet<>();
+        for (JsonNode rule : commands.list(option(family), "rule", "show", "table", RoutePlan.TABLE)) {
+            if (rule.has("priority")) {
+                rules.add(rule.path("priority").asInt());
+            }
+        }
+        Map<IpAddress, String> routes = new HashMap<>();
+        for (JsonNode route : commands.list(option(family), "route", "show", "table", RoutePlan.TABLE)) {
+            String source = IpAddress.read(Json.text(route, "prefsrc")).map(IpAddress::toString).orElse("");
+            IpAddress.read(Json.text(route, "dst")).ifPresent(address -> routes.put(address, source));
+        }
+        return new RoutePlan.State(rules, routes);
+    }
+
+    @Override
+    public void route(IpFamily family, List<String> lines) throws IOException {
+        if (!lines.isEmpty()) {
+            commands.run(String.join("\n", lines) + "\n", "ip", option(family), "-force", "-batch", "-");
+        }
+    }
+
+    private static String option(IpFamily family) {
+        return family == IpFamily.V4 ? "-4" : "-6";
+    }
+
+    @Override
+    public void resizePods(Tunnel.Pods pods) throws IOException {
+        podLinks.resize(pods);
+    }
+
+    @Override
+    public void remove() throws IOException {
+        guardScript = "";
+        nftables.apply(EncryptionRules.remove());
+        process.stop();
+        if (!link().isMissingNode()) {
+            commands.run("", "ip", "link", "delete", "dev", device);
+        }
+        for (IpFamily family : IpFamily.values()) {
+            if (family == IpFamily.V4 || Files.exists(Path.of("/proc/sys/net/ipv6"))) {
+                route(family, RoutePlan.remove(routes(family)));
+            }
+        }
+    }
+
+    /** Ends wireguard-go, which would keep a deleted network namespace alive. It works from any namespace. */
+    public void endProcess() throws IOException {
+        process.stop();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.troupe.vxlan.encryption.plan;
+
+import java.util.Comparator;
+import dev.troupe.protocol.network.EncryptionKeys;
+import java.util.List;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
+
+/**
+ * What a Node object says about its end of the tunnels, as it is written there.
+ *
+ * @param created when the Node was created
+ * @param control whether it is a control node, which a worker cannot claim
+ * @param addresses its internal addresses, which are also those inside of the tunnel
+ * @param key its public key; empty if it has none yet
+ */
+public record Member(
+        String node,
+        String created,
+        boolean control,
+        List<String> addresses,
+        String key,
+        String site,
+        String externalEndpoint) {
+
+    /** The oldest node first. */
+    static final Comparator<Member> BY_AGE = Comparator.comparing(Member::created).thenComparing(Member::node);
+
+    public Member {
+        addresses = List.copyOf(addresses);
+    }
+
+    public static Member of(NodeView node) {
+        ObjectMetaView metadata = node.metadata();
+        return new Member(
+                metadata.name(),
+                metadata.creationTimestampText(),
+                metadata.labels().containsKey(NodeKeys.CONTROL_LABEL),
+                node.status().internalIPs(),
+                metadata.annotation(EncryptionKeys.PUBLIC_KEY),
+                metadata.annotation(EncryptionKeys.SITE),
+                metadata.annotation(EncryptionKeys.EXTERNAL_ENDPOINT));
+    }
+}

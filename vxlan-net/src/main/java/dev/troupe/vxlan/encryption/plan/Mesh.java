@@ -1,0 +1,135 @@
+package dev.troupe.vxlan.encryption.plan;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import dev.troupe.api.Authority;
+import java.util.Collection;
+import dev.troupe.api.Failures;
+import java.util.HashSet;
+import java.net.InetAddress;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.troupe.protocol.network.NodeSite;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * How this node reaches the others.
+ *
+ * @param addresses of all other nodes, also of those without a key: no packet goes to them in the clear
+ * @param direct those that this node could reach without the tunnel
+ * @param links the peers of the WireGuard device, the oldest first
+ * @param problems names of nodes that cannot be reached, with the reason
+ */
+public record Mesh(
+        SortedSet<IpAddress> addresses, SortedSet<IpAddress> direct, List<Link> links, SortedMap<String, String> problems) {
+
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
+
+    /**
+     * A peer of the WireGuard device.
+     *
+     * @param endpoint where it is called; empty if it must call
+     * @param allowed the sources that it may use: its own addresses, and those of the nodes that it relays for
+     */
+    public record Link(String node, String key, String endpoint, List<IpAddress> allowed) {}
+
+    private record Keyed(Member member, NodeSite site, List<IpAddress> addresses) {}
+
+    /** If two nodes claim the same address or key, the older one gets it. */
+    public static Mesh of(Tunnel own, Collection<Member> members) {
+        Mesh mesh = new Mesh(new TreeSet<>(), new TreeSet<>(), new ArrayList<>(), new TreeMap<>());
+        List<Keyed> keyed = new ArrayList<>();
+        Set<String> keys = new HashSet<>();
+        for (Member member : members.stream().sorted(Member.BY_AGE).toList()) {
+            if (member.node().equals(own.node())) {
+                keys.add(member.key());
+                continue;
+            }
+            try {
+                keyed.add(mesh.admit(own, member, keys));
+            } catch (IllegalArgumentException refused) {
+                mesh.problems.put(member.node(), Failures.text(refused));
+            }
+        }
+        mesh.link(own, keyed);
+        return mesh;
+    }
+
+    private Keyed admit(Tunnel own, Member member, Set<String> keys) {
+        List<IpAddress> claimed = Arrays.stream(IpFamily.values())
+                .flatMap(family -> member.addresses().stream()
+                        .flatMap(text -> IpAddress.read(text).stream())
+                        .filter(address -> IpFamily.of(address) == family)
+                        .limit(1))
+                .filter(address -> isFree(own, address))
+                .toList();
+        addresses.addAll(claimed);
+        NodeSite site = new NodeSite(member.site(), member.externalEndpoint());
+        if (own.site().reachesDirectly(site)) {
+            direct.addAll(claimed);
+        }
+        List<IpAddress> usable = claimed.stream()
+                .filter(address -> own.address(IpFamily.of(address)).isPresent())
+                .toList();
+        require(!claimed.isEmpty(), "it has no address of its own");
+        require(!usable.isEmpty(), "it has no address of this node's family");
+        require(!member.key().isEmpty(), "it has no key yet");
+        require(KEY.matcher(member.key()).matches(), "its key is malformed");
+        require(keys.add(member.key()), "another node has its key");
+        return new Keyed(member, site, usable);
+    }
+
+    private boolean isFree(Tunnel own, IpAddress address) {
+        InetAddress parsed = address.toInetAddress();
+        return !addresses.contains(address)
+                && !own.addresses().contains(address)
+                && !(parsed.isLoopbackAddress() || parsed.isMulticastAddress() || parsed.isAnyLocalAddress())
+                && own.pods().ranges().stream().noneMatch(range -> range.contains(address));
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** Both ends choose the same relay, because both know the same nodes. */
+    private void link(Tunnel own, List<Keyed> keyed) {
+        Map<Keyed, List<IpAddress>> allowed = new LinkedHashMap<>();
+        keyed.stream()
+                .filter(peer -> meet(own.site(), peer.site()))
+                .forEach(peer -> allowed.put(peer, new ArrayList<>(peer.addresses())));
+        for (Keyed peer : keyed) {
+            if (!allowed.containsKey(peer)) {
+                allowed.entrySet().stream()
+                        .filter(relay -> relay.getKey().member().control()
+                                && meet(relay.getKey().site(), peer.site()))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                relay -> relay.getValue().addAll(peer.addresses()),
+                                () -> problems.put(
+                                        peer.member().node(), "both are behind NAT, and no control node can relay"));
+            }
+        }
+        allowed.forEach((peer, sources) ->
+                links.add(new Link(peer.member().node(), peer.member().key(), endpoint(own, peer), List.copyOf(sources))));
+    }
+
+    private static boolean meet(NodeSite one, NodeSite other) {
+        return one.canCall(other) || other.canCall(one);
+    }
+
+    private static String endpoint(Tunnel own, Keyed peer) {
+        return own.site().reachesDirectly(peer.site())
+                ? Authority.of(peer.addresses().getFirst().toString(), own.udpPort())
+                : peer.site().externalEndpoint();
+    }
+}

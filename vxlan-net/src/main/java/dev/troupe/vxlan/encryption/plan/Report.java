@@ -1,0 +1,64 @@
+package dev.troupe.vxlan.encryption.plan;
+
+import java.util.stream.Collectors;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.Conditions;
+import dev.troupe.protocol.network.EncryptionKeys;
+import java.time.Instant;
+import dev.troupe.api.Json;
+import java.util.List;
+import dev.troupe.api.view.NodeView;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import java.util.SortedMap;
+import dev.troupe.api.Timestamps;
+import java.util.TreeMap;
+
+/**
+ * The Node's condition about encryption.
+ *
+ * @param works whether this node's end of the tunnels works
+ */
+public record Report(boolean works, String reason, String message) {
+    /** Encryption is switched off, and nothing of it is left. */
+    public static final Report OFF = new Report(false, "SwitchedOff", "packets between nodes are not encrypted");
+
+    private static final int MOST_NAMED = 5;
+
+    /** @param silent the nodes without a session */
+    public static Report of(String implementation, Mesh mesh, List<String> silent) {
+        SortedMap<String, String> problems = new TreeMap<>(mesh.problems());
+        silent.forEach(node -> problems.put(node, "no handshake"));
+        String message = implementation + " encrypts packets to other nodes";
+        if (problems.isEmpty()) {
+            return new Report(true, "Encrypted", message);
+        }
+        String named = problems.entrySet().stream()
+                .limit(MOST_NAMED)
+                .map(problem -> problem.getKey() + " (" + problem.getValue() + ")")
+                .collect(Collectors.joining(", ", "", problems.size() > MOST_NAMED ? " and others" : ""));
+        return new Report(true, "PeersUnreachable", message + "; it cannot reach " + named);
+    }
+
+    public static Report failed(String why) {
+        return new Report(false, "TunnelFailed", why);
+    }
+
+    /** The strategic merge patch for the Node's status; empty if it says so already, or has never encrypted. */
+    public Optional<ObjectNode> patch(NodeView node, Instant now) {
+        ConditionView before = node.status().condition(EncryptionKeys.CONDITION);
+        boolean turned = !before.exists() || before.isTrue() != works;
+        if ((!turned && before.message().equals(message)) || (!before.exists() && equals(OFF))) {
+            return Optional.empty();
+        }
+        ObjectNode patch = Json.object();
+        ObjectNode condition = Conditions.set(patch.putObject("status"), EncryptionKeys.CONDITION, works, now)
+                .put("reason", reason)
+                .put("message", message)
+                .put("lastHeartbeatTime", Timestamps.format(now));
+        if (!turned) {
+            condition.remove("lastTransitionTime");
+        }
+        return Optional.of(patch);
+    }
+}

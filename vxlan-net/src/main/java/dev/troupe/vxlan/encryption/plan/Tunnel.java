@@ -1,0 +1,75 @@
+package dev.troupe.vxlan.encryption.plan;
+
+import java.util.HexFormat;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
+import java.util.List;
+import dev.troupe.protocol.network.NodeSite;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * This node's end of the tunnels.
+ *
+ * @param node its name
+ * @param device the name of the WireGuard device, unique on the machine because wireguard-go names a socket after it
+ * @param udpPort on which all nodes receive
+ * @param underlayMtuBytes of the device that leads to other nodes
+ * @param addresses the node's own, at most one of each family
+ * @param clearPorts TCP ports that nodes must reach without the tunnel, because it depends on them
+ */
+public record Tunnel(
+        String node,
+        String device,
+        int udpPort,
+        int underlayMtuBytes,
+        List<IpAddress> addresses,
+        NodeSite site,
+        Set<Integer> clearPorts,
+        Pods pods) {
+
+    /** WireGuard's overhead over IPv6. It counts for IPv4 too, because a peer's endpoint can be of either family. */
+    public static final int OVERHEAD_BYTES = 80;
+
+    /** The bit in the marks of packets and connections that take the tunnel. */
+    static final String MARK = "0x1000";
+
+    private static final String DEVICE = "troupe.wg";
+    private static final int MIN_IPV6_MTU_BYTES = 1280;
+
+    /**
+     * The pod network that the tunnel carries.
+     *
+     * @param bridge the device that connects this node's pods
+     * @param overlay the VXLAN device
+     * @param subnet of this node's pods, in the primary family
+     * @param ranges of pods and of cluster IPs
+     * @param mtuBytes the largest packet of a pod
+     */
+    public record Pods(String bridge, String overlay, int vni, int vxlanPort, IpNetwork subnet, List<IpNetwork> ranges, int mtuBytes) {
+        public Pods {
+            ranges = List.copyOf(ranges);
+        }
+    }
+
+    public Tunnel {
+        addresses = List.copyOf(addresses);
+        clearPorts = Set.copyOf(clearPorts);
+    }
+
+    /** The device's name on a node whose pod network has this name. */
+    public static String deviceOf(String network) {
+        return network.equals("troupe") ? DEVICE : DEVICE + HexFormat.of().toHexDigits(network.hashCode(), 6);
+    }
+
+    /** The largest packet inside. With less than IPv6 needs, the kernel would take this family off the device. */
+    public int mtuBytes() {
+        int fitting = underlayMtuBytes - OVERHEAD_BYTES;
+        return address(IpFamily.V6).isPresent() ? Math.max(fitting, MIN_IPV6_MTU_BYTES) : fitting;
+    }
+
+    Optional<IpAddress> address(IpFamily family) {
+        return addresses.stream().filter(own -> IpFamily.of(own) == family).findFirst();
+    }
+}

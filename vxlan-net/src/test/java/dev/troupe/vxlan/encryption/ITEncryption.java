@@ -1,0 +1,317 @@
+package dev.troupe.vxlan.encryption;
+
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import dev.troupe.protocol.network.EncryptionKeys;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import dev.troupe.testkit.InMemoryCluster;
+import java.time.InstantSource;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import java.util.Arrays;
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Callable;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.troupe.testkit.InNamespace;
+import java.net.InetSocketAddress;
+import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
+import java.util.List;
+import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.protocol.network.NodeSite;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.vxlan.encryption.plan.RoutePlan;
+import java.nio.channels.ServerSocketChannel;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import java.net.DatagramPacket;
+import java.net.SocketException;
+import java.util.concurrent.FutureTask;
+/** Real packets and real WireGuard between network namespaces, with a capture on the link between them. */
+class ITEncryption {
+    private static final String MARKER = "bytes-of-a-pod;";
+    private static final int PORT = 8080;
+    private static final int WAIT_MILLIS = 500;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final String wire = "wgw-" + ProcessHandle.current().pid();
+    private final List<TestNode> nodes = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private Process capture;
+
+    @BeforeEach
+    void makeWire() {
+        TestNode.sh("", "ip netns add " + wire);
+        TestNode.sh(wire, "echo 1 > /proc/sys/net/ipv4/ip_forward");
+    }
+
+    @AfterEach
+    void takeAway() throws IOException {
+        if (capture != null) {
+            capture.destroyForcibly();
+        }
+        for (TestNode node : nodes) {
+            node.remove();
+        }
+        TestNode.sh("", "ip netns delete " + wire);
+    }
+
+    private TestNode node(int network, NodeSite site) {
+        TestNode.sh(wire, """
+                ip link show net%1$d 2> /dev/null && exit
+                ip link add net%1$d type bridge; ip addr add 198.18.%1$d.254/24 dev net%1$d; ip link set net%1$d up
+                """.formatted(network));
+        TestNode node = new TestNode(nodes.size() + 1, network, site, folder);
+        node.plug(wire, "net" + network);
+        nodes.add(node);
+        return node;
+    }
+
+    private List<Member> members() {
+        return nodes.stream().map(TestNode::member).toList();
+    }
+
+    /** All nodes learn of the same Node objects. */
+    private void lookAll() throws IOException {
+        List<Member> members = members();
+        for (TestNode node : nodes) {
+            node.encrypt(members, "");
+        }
+    }
+
+    @Test
+    void noByteOfAPodPassesInTheClear() throws Exception {
+        TestNode first = node(1, NodeSite.MAIN);
+        TestNode second = node(1, NodeSite.MAIN);
+        nodes.forEach(node -> node.overlay(nodes));
+        startCapture();
+        assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT)).isTrue();
+        assertThat(capturedMarker(first, second)).as("without encryption").isTrue();
+
+        startCapture();
+        assertThat(first.encrypt(members(), "").message()).endsWith("it cannot reach node-2 (it has no key yet)");
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
+        assertThat(sends(first.namespace, second.namespace, second.address)).isFalse();
+        assertThat(capturedMarker(first, second)).as("to a peer without a key").isFalse();
+        assertThat(sends(second.podNamespace, first.podNamespace, first.pod)).as("clear VXLAN").isFalse();
+
+        startCapture();
+        lookAll();
+        lookAll();
+        awaitTalk(first.podNamespace, second.podNamespace, second.pod);
+        assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1370");
+        assertThat(talks(first.podNamespace, second.namespace, second.address, PORT)).isTrue();
+        assertThat(talks(first.podNamespace, second.namespace, second.address, TestNode.CLEAR_PORT)).isTrue();
+        assertThat(talks(first.namespace, second.namespace, second.address, PORT)).isTrue();
+        assertThat(talks(first.namespace, second.namespace, second.addressV6, PORT)).isTrue();
+        assertThat(sends(second.podNamespace, first.podNamespace, first.pod)).isTrue();
+        assertThat(first.encrypt(members(), "").reason()).isEqualTo("Encrypted");
+        survivesTheJvmAndFailsClosed(first, second);
+        assertThat(capturedMarker(first, second)).isFalse();
+
+        for (TestNode node : nodes) {
+            node.restart().clear(node.tunnel(1450));
+        }
+        assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT)).isTrue();
+        assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1450");
+        assertThat(TestNode.sh(first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip link"))
+                .doesNotContain("troupe_encryption", RoutePlan.TABLE, first.device);
+        assertThat(first.folder.resolve("keys")).doesNotExist();
+    }
+
+    private void survivesTheJvmAndFailsClosed(TestNode first, TestNode second) throws Exception {
+        first.restart().encrypt(first.tunnel(1370), null, "");
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isTrue();
+
+        // As after a reboot.
+        new LinuxTunnel(List.of("ip", "netns", "exec", first.namespace), first.device, first.folder, List.of()).remove();
+        TestNode.sh(first.namespace, "ip link delete troupe.vxlan");
+        TunnelKeeper keeper = first.restart();
+        keeper.guard(first.tunnel(1370));
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
+        assertThat(sends(first.podNamespace, second.namespace, second.address)).isFalse();
+        first.overlay(nodes);
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
+        keeper.encrypt(first.tunnel(1370), null, "");
+        awaitTalk(first.podNamespace, second.podNamespace, second.pod);
+    }
+
+    @Test
+    void nodesBehindNatKeepTheirTunnelsThroughNewKeysAndDeadProcesses() throws Exception {
+        TestNode control = node(1, NodeSite.MAIN);
+        TestNode home = node(2, new NodeSite("home", ""));
+        TestNode office = node(3, new NodeSite("office", ""));
+        TestNode.sh(wire, """
+                nft 'table ip nat {
+                  chain out { type nat hook postrouting priority 100; ip saddr != 198.18.1.0/24 oifname "net1" masquerade random; }
+                  chain through { type filter hook forward priority 0; oifname != "net1" ct state new drop; }
+                }'
+                """);
+        nodes.forEach(node -> node.overlay(nodes));
+        lookAll();
+        lookAll();
+        startCapture();
+        awaitTalk(control.podNamespace, home.podNamespace, home.pod);
+        awaitTalk(home.podNamespace, office.podNamespace, office.pod);
+        assertThat(talks(control.namespace, home.namespace, home.address, TestNode.CLEAR_PORT)).isTrue();
+
+        for (TestNode node : List.of(home, control)) {
+            String old = node.member().key();
+            node.encrypt(members(), old);
+            assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key")).contains(old);
+            lookAll();
+            assertThat(node.member().key()).isNotEqualTo(old);
+            assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key"))
+                    .contains(node.member().key());
+            awaitTalk(control.podNamespace, home.podNamespace, home.pod);
+        }
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.folder.resolve("keys/private.key"))))
+                .isEqualTo("rw-------");
+
+        if (Files.exists(control.folder.resolve("wireguard-go.pid"))) {
+            long adopted = control.processId();
+            control.restart().encrypt(control.tunnel(1370), null, "");
+            assertThat(control.processId()).isEqualTo(adopted);
+            ProcessHandle process = ProcessHandle.of(adopted).orElseThrow();
+            process.destroyForcibly();
+            await().until(() -> ProcessExit.hasEnded(process));
+            assertThat(sends(control.podNamespace, home.podNamespace, home.pod)).isFalse();
+            control.restart().encrypt(control.tunnel(1370), null, "");
+            awaitTalk(control.podNamespace, home.podNamespace, home.pod);
+        }
+        assertThat(capturedMarker(home, control)).isFalse();
+    }
+
+    @Test
+    void actorsPublishKeysAndStartADeadProcessAgain() throws Exception {
+        TestNode first = node(1, NodeSite.MAIN);
+        TestNode second = node(1, NodeSite.MAIN);
+        InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
+        AtomicBoolean on = new AtomicBoolean(true);
+        ActorTestKit kit = ActorTestKit.create();
+        try (ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<ActorRef<Encryption.Command>> actors = nodes.stream()
+                    .map(node -> kit.spawn(node.actor(cluster, on, blocking)))
+                    .toList();
+            ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, "node-1");
+            Callable<String> published =
+                    () -> cluster.existing(key).metadata().annotation(EncryptionKeys.PUBLIC_KEY);
+            Callable<String> reason = () -> cluster.existing(key).asNode().status().condition(EncryptionKeys.CONDITION).reason();
+            await().atMost(PATIENCE).until(reason, "Encrypted"::equals);
+            String old = published.call();
+            cluster.edit(key, node -> node.withObject("/metadata/annotations").put(EncryptionKeys.RETIRED_KEY, old));
+            await().atMost(PATIENCE).until(() -> !TestNode.sh(first.namespace, "wg show " + first.device).contains(old));
+            awaitTalk(first.namespace, second.namespace, second.address);
+            if (Files.exists(first.folder.resolve("wireguard-go.pid"))) {
+                ProcessHandle process = ProcessHandle.of(first.processId()).orElseThrow();
+                process.destroyForcibly();
+                await().until(() -> ProcessExit.hasEnded(process));
+                awaitTalk(first.namespace, second.namespace, second.address);
+            }
+            on.set(false);
+            actors.forEach(actor -> actor.tell(new Encryption.Changed()));
+            await().atMost(PATIENCE).until(reason, "SwitchedOff"::equals);
+            await().until(published, String::isEmpty);
+            actors.forEach(kit::stop);
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+
+    private void startCapture() throws IOException {
+        if (capture != null) {
+            capture.destroyForcibly().onExit().join();
+        }
+        Path log = folder.resolve("tcpdump.log");
+        capture = new ProcessBuilder("ip netns exec %s tcpdump -Z root -i leg1 -s 1600 -B 16384 --immediate-mode -U -w -"
+                        .formatted(wire)
+                        .split(" "))
+                .redirectOutput(folder.resolve("capture").toFile())
+                .redirectError(log.toFile())
+                .start();
+        await().until(() -> Files.readString(log).contains("listening on"));
+    }
+
+    /** A text to the clear port, which must pass whatever the tunnel does, shows that the capture is complete. */
+    private boolean capturedMarker(TestNode from, TestNode to) throws Exception {
+        String end = UUID.randomUUID().toString();
+        assertThat(talks(from.namespace, to.namespace, to.address, TestNode.CLEAR_PORT, end)).isTrue();
+        Callable<String> captured = () -> Files.readString(folder.resolve("capture"), StandardCharsets.ISO_8859_1);
+        return await().until(captured, text -> text.contains(end)).contains(MARKER);
+    }
+
+    /** WireGuard repeats a lost handshake after five seconds. */
+    private static void awaitTalk(String from, String to, String address) {
+        await().atMost(PATIENCE).until(() -> talks(from, to, address, PORT));
+    }
+
+    private static boolean talks(String from, String to, String address, int port) throws IOException {
+        return talks(from, to, address, port, MARKER.repeat(500));
+    }
+
+    /** Whether a text gets there and back over TCP. */
+    private static boolean talks(String from, String to, String address, int port, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        InetSocketAddress target = new InetSocketAddress(address, port);
+        try (ServerSocketChannel server = in(to, () -> ServerSocketChannel.open().bind(target));
+                SocketChannel channel = in(from, SocketChannel::open)) {
+            Socket client = channel.socket();
+            client.connect(target, 6 * WAIT_MILLIS);
+            server.socket().setSoTimeout(6 * WAIT_MILLIS);
+            try (Socket accepted = server.socket().accept()) {
+                client.setSoTimeout(6 * WAIT_MILLIS);
+                accepted.setSoTimeout(6 * WAIT_MILLIS);
+                client.getOutputStream().write(bytes);
+                accepted.getOutputStream().write(accepted.getInputStream().readNBytes(bytes.length));
+                return Arrays.equals(client.getInputStream().readNBytes(bytes.length), bytes);
+            }
+        } catch (SocketTimeoutException lost) {
+            return false;
+        }
+    }
+
+    /** Whether a datagram of several fragments arrives. Unlike TCP, it carries the marker without a handshake. */
+    private static boolean sends(String from, String to, String address) throws IOException {
+        byte[] bytes = MARKER.repeat(200).getBytes(StandardCharsets.UTF_8);
+        InetSocketAddress target = new InetSocketAddress(address, PORT);
+        try (DatagramChannel receiver = in(to, () -> DatagramChannel.open().bind(target));
+                DatagramChannel sender = in(from, DatagramChannel::open)) {
+            sender.send(ByteBuffer.wrap(bytes), target);
+            receiver.socket().setSoTimeout(WAIT_MILLIS);
+            receiver.socket().receive(new DatagramPacket(bytes, bytes.length));
+            return true;
+        } catch (SocketTimeoutException | SocketException lost) {
+            return false;
+        }
+    }
+
+    private static <T> T in(String namespace, Callable<T> opening) throws IOException {
+        FutureTask<T> task = new FutureTask<>(opening);
+        new InNamespace(namespace).execute(task);
+        try {
+            return task.get();
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+}
