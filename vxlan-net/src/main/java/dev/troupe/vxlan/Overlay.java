@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -76,7 +77,8 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
      * @param node this node's name
      * @param families those that this node uses now. The node's own packets to cluster IPs need a route, and so a
      *     source address, before they are translated
-     * @param news receives a task to run after each change of the device, whoever made it, and of the families
+     * @param mtuBytes the device's MTU now
+     * @param news receives a task to run after each change of the device, whoever made it, and of the families or the MTU
      * @param peers receives the other nodes when all are known, and after each change
      * @param blocking runs tasks that block briefly
      */
@@ -84,6 +86,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
             String node,
             Vtep vtep,
             Supplier<List<NodeFamily>> families,
+            IntSupplier mtuBytes,
             OverlayKernel kernel,
             Consumer<Runnable> news,
             Consumer<List<Peer>> peers,
@@ -157,7 +160,9 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     }
 
     private Vtep vtep() {
-        return parts.vtep().with(ranges(NodeFamily::subnet));
+        return parts.vtep()
+                .with(ranges(NodeFamily::subnet))
+                .withMtu(parts.mtuBytes().getAsInt());
     }
 
     private Peers peers() {

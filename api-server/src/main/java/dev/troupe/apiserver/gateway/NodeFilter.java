@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.Set;
 
@@ -15,6 +16,7 @@ import java.util.Set;
 final class NodeFilter implements ChangeFeed.Subscriber {
     private static final Set<String> METADATA = Set.of("name", "uid", "creationTimestamp", "resourceVersion");
     private static final Set<String> LABELS = Set.of(
+            NodeKeys.CONTROL_LABEL,
             "topology.kubernetes.io/zone",
             "topology.kubernetes.io/region",
             "node.kubernetes.io/exclude-from-external-load-balancers");

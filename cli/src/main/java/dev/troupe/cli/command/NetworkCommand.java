@@ -20,7 +20,7 @@ import picocli.CommandLine.ParentCommand;
         name = "network",
         description = "Shows the cluster's address ranges and each node's part, and changes the network.",
         mixinStandardHelpOptions = true,
-        subcommands = {NetworkCommand.Add.class})
+        subcommands = {NetworkCommand.Add.class, EncryptionCommands.Encrypt.class, EncryptionCommands.RotateKeys.class})
 public final class NetworkCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();

@@ -8,6 +8,7 @@ import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.server.network.EncryptionWiring;
 import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The parts of a node that survive its JVM: containers, containerd, the stand-in for DNS and the embedded database. */
+/** The parts of a node that survive its JVM: containers, containerd, the stand-in for DNS, wireguard-go and the embedded database. */
 final class NodeCleanup {
     private final ClusterDirectory directory;
     private final ClusterState cluster;
@@ -63,6 +64,8 @@ final class NodeCleanup {
     void stop() {
         try {
             new StandInProcess(directory.runtimeDirectory(node.name())).end();
+            EncryptionWiring.endProcess(
+                    "troupe-" + cluster.id() + "-" + node.name(), directory.runtimeDirectory(node.name()));
             if (cluster.runtime().equals("containerd") && Files.exists(containerd())) {
                 new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).stopWithContainers();
             }

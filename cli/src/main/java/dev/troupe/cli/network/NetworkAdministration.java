@@ -7,10 +7,14 @@ import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.cli.join.Administrator;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.network.NetworkChange;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Reads and changes the {@link ClusterNetwork} of a running cluster. */
@@ -67,6 +71,34 @@ public final class NetworkAdministration {
             api.post(MAPS, map);
         }
         return wanted;
+    }
+
+    /**
+     * Asks nodes to replace their present WireGuard keys.
+     *
+     * @param names empty for all nodes that have a key
+     * @param asked receives the name of each
+     * @throws IllegalArgumentException if there is none, or a named one has no key
+     */
+    public void retireKeys(List<String> names, Consumer<String> asked) throws IOException {
+        Map<String, String> keys = new TreeMap<>();
+        nodes().forEach(node ->
+                keys.put(node.metadata().name(), node.metadata().annotation(EncryptionKeys.PUBLIC_KEY)));
+        keys.values().removeIf(String::isEmpty);
+        if (keys.isEmpty()) {
+            throw new IllegalArgumentException("no node has a key; troupe network encrypt on switches encryption on");
+        }
+        for (String name : names) {
+            if (!keys.containsKey(name)) {
+                throw new IllegalArgumentException("there is no node " + name + " that has a key");
+            }
+        }
+        for (String name : names.isEmpty() ? keys.keySet() : names) {
+            ObjectNode patch = Json.object();
+            patch.putObject("metadata").putObject("annotations").put(EncryptionKeys.RETIRED_KEY, keys.get(name));
+            api.merge("/api/v1/nodes/" + name, patch);
+            asked.accept(name);
+        }
     }
 
     private static ObjectNode newMap() {

@@ -3,6 +3,7 @@ package dev.troupe.cli.network;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.network.NetworkChange;
 import java.util.List;
 
@@ -41,6 +42,14 @@ public final class NetworkReport {
         }
         if (!node.status().isReady()) {
             return "NotReady";
+        }
+        ConditionView tunnel = node.status().condition(EncryptionKeys.CONDITION);
+        boolean encrypts = network.encryption() != ClusterNetwork.Encryption.NONE;
+        if (encrypts && !tunnel.reason().equals(EncryptionKeys.ENCRYPTED)) {
+            return tunnel.exists() ? tunnel.message() : "does not encrypt yet";
+        }
+        if (!encrypts && tunnel.isTrue()) {
+            return "still encrypts";
         }
         return subnets > 0 && subnets < network.families().size()
                 ? "has no " + network.families().getLast().apiName() + " subnet yet"

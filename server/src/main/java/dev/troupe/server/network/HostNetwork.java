@@ -48,6 +48,7 @@ public final class HostNetwork {
             return;
         }
         new LinuxOverlay(OverlaySettings.from(config).device()).remove();
+        EncryptionWiring.remove(node);
         PodNetwork network = PodNetwork.of(node.networkName(), IpNetwork.parse(node.podSubnet()), ANY_MTU, node.data());
         new LinuxPodNetwork(network, cniConfig).remove();
         String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();

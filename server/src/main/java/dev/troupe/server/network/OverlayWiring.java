@@ -7,6 +7,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.server.settings.NodeConfig;
@@ -17,6 +18,7 @@ import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import dev.troupe.vxlan.adapter.MachineNetwork;
 import dev.troupe.vxlan.adapter.NetlinkMonitor;
 import dev.troupe.vxlan.adapter.VtepFactory;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
 import dev.troupe.vxlan.plan.Peer;
 import dev.troupe.vxlan.plan.PeerClaim;
 import dev.troupe.vxlan.plan.PodNetwork;
@@ -51,6 +53,14 @@ public record OverlayWiring(
     /** The network device that connects this node's pods. */
     public String bridge() {
         return network.bridge();
+    }
+
+    /** The largest packet of a pod, which is smaller while the cluster encrypts. */
+    int mtuBytes() {
+        ClusterNetwork cluster = families.cluster().current();
+        return cluster.encryption() == ClusterNetwork.Encryption.NONE
+                ? network.mtuBytes()
+                : Tunnel.podMtuBytes(network.mtuBytes(), cluster.families());
     }
 
     /** The primary range of all nodes' pods. */
@@ -103,9 +113,15 @@ public record OverlayWiring(
             MachineNetwork.require(family.pods().toString(), family.services().toString(), node.address());
             new HostFamilies().forward(family.family());
         });
-        new LinuxPodNetwork(network.with(families.subnets()), cniConfig).install();
         Vtep chosen = vtep.by(VtepFactory.choose(overlay.vtep(), vtep));
-        return new OverlayWiring(true, chosen, network, cniConfig, families, addresses);
+        OverlayWiring wiring = new OverlayWiring(true, chosen, network, cniConfig, families, addresses);
+        wiring.configure();
+        return wiring;
+    }
+
+    /** Writes the runtime's configuration. Both a new family and a new MTU cause it, on different threads. */
+    private synchronized void configure() throws IOException {
+        new LinuxPodNetwork(network.with(families.subnets()).withMtu(mtuBytes()), cniConfig).install();
     }
 
     /** The agent's settings, with this network's values for the Node object. */
@@ -136,10 +152,12 @@ public record OverlayWiring(
                 context.node().name(),
                 vtep,
                 families::current,
+                this::mtuBytes,
                 VtepFactory.of(vtep),
                 listener -> {
                     listen(vtep.device(), listener);
                     families.forEach(_ -> listener.run());
+                    families.cluster().listen(_ -> listener.run());
                 },
                 others,
                 context.feed(),
@@ -148,8 +166,8 @@ public record OverlayWiring(
     }
 
     /**
-     * Gives new pods an address of a family that is added later. Call it after all other parts have started: their rules for
-     * a family must exist before its first pod.
+     * Gives new pods an address of a family that is added later, and a changed MTU. Call it after all other parts have
+     * started: their rules for a family must exist before its first pod.
      */
     void offerAddedFamily(NetworkContext context) {
         families.forEach(family -> {
@@ -157,14 +175,17 @@ public record OverlayWiring(
                 install(context);
             }
         });
+        if (enabled) {
+            families.cluster().listen(_ -> install(context));
+        }
         new FamilyReport(context, families, addresses).start();
     }
 
     private void install(NetworkContext context) {
         try {
-            new LinuxPodNetwork(network.with(families.subnets()), cniConfig).install();
+            configure();
         } catch (IOException e) {
-            LOG.warn("new pods get no second address yet, retrying: {}", Failures.text(e));
+            LOG.warn("new pods do not follow the change of the network yet, retrying: {}", Failures.text(e));
             context.system()
                     .scheduler()
                     .scheduleOnce(

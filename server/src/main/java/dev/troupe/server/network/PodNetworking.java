@@ -9,19 +9,28 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** The parts of this node's network, and the order in which they start. Each has a class of its own. */
-public record PodNetworking(OverlayWiring overlay, ServiceProxyWiring proxy, DnsWiring dns, PolicyWiring policies) {
+public record PodNetworking(
+        OverlayWiring overlay,
+        EncryptionWiring encryption,
+        ServiceProxyWiring proxy,
+        DnsWiring dns,
+        PolicyWiring policies) {
 
     /** Creates the network; the packet rules are activated at their first use. The runtime reads {@code cniConfig}. */
     public static PodNetworking install(NodeConfig node, Config config, ClusterNetworkSource ranges, Path cniConfig)
             throws IOException {
         OverlayWiring overlay = OverlayWiring.install(node, config, ranges, cniConfig);
         return new PodNetworking(
-                overlay, ServiceProxyWiring.install(config, overlay), DnsWiring.of(config), PolicyWiring.of(config));
+                overlay,
+                EncryptionWiring.install(node, config, overlay),
+                ServiceProxyWiring.install(config, overlay),
+                DnsWiring.of(config),
+                PolicyWiring.of(config));
     }
 
     /** The agent's settings, with this network's values for the Node object. */
     public Config enrol(Config agent) {
-        return overlay.enrol(dns.enrol(agent));
+        return overlay.enrol(encryption.enrol(dns.enrol(agent)));
     }
 
     /**
@@ -30,6 +39,7 @@ public record PodNetworking(OverlayWiring overlay, ServiceProxyWiring proxy, Dns
      * @param withStaticPods the feed in which static pods have their own keys
      */
     public void start(NetworkContext context, ChangeFeed withStaticPods) {
+        encryption.start(context);
         ClusterDns names = dns.start(context);
         OtherMachines others = OtherMachines.start(context, names, dns.address(), overlay);
         overlay.start(context, others);

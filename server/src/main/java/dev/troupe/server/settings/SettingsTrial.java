@@ -19,6 +19,7 @@ import dev.troupe.server.tracing.TracingSettings;
 import dev.troupe.service.ingress.IngressSettings;
 import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.vxlan.OverlaySettings;
+import dev.troupe.vxlan.encryption.EncryptionSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class SettingsTrial {
             NodeAccessSettings::from,
             NodeLogEncoder::isJson,
             OverlaySettings::from,
+            EncryptionSettings::from,
             PersistenceSettings::from,
             ReplicationSettings::from,
             SchedulerSettings::from,

@@ -1,42 +1,45 @@
 package dev.troupe.vxlan.encryption;
 
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.ActorRef;
-import dev.troupe.protocol.time.BackOff;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import dev.troupe.protocol.feed.Change;
-import dev.troupe.protocol.feed.ChangeFeed;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.time.Duration;
-import dev.troupe.protocol.network.EncryptionKeys;
-import java.util.concurrent.Executor;
-import dev.troupe.protocol.log.FailureLog;
-import dev.troupe.api.Failures;
-import java.io.IOException;
-import dev.troupe.controller.InformerBehavior;
-import java.time.InstantSource;
-import dev.troupe.api.Json;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import dev.troupe.vxlan.encryption.plan.Member;
-import dev.troupe.api.view.NodeView;
-import org.jspecify.annotations.Nullable;
-import dev.troupe.protocol.object.ObjectClient;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.util.Optional;
-import dev.troupe.vxlan.encryption.plan.Report;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import java.util.SortedMap;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import java.util.TreeMap;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.controller.InformerBehavior;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.network.EncryptionKeys;
+import dev.troupe.protocol.network.NodeSite;
+import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.time.BackOff;
+import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.vxlan.encryption.plan.Report;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this node's tunnels as the Node objects describe them, and its own Node up to date with its key and condition. It
@@ -73,7 +76,9 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
 
     private record Look() implements Command {}
 
-    private record Looked(TunnelKeeper.@Nullable Outcome outcome, @Nullable Throwable failure) implements Command {}
+    private record Looked(
+            TunnelKeeper.@Nullable Outcome outcome,
+            @Nullable Throwable failure) implements Command {}
 
     /** This node's end of the tunnels, and whether the cluster uses them. */
     public record Wanted(Tunnel tunnel, boolean on) {}
@@ -130,7 +135,8 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
 
     private void changed(Change change) {
         String name = change.object().key().name();
-        NodeView node = change.type() == Change.Type.DELETED ? null : change.object().asNode();
+        NodeView node =
+                change.type() == Change.Type.DELETED ? null : change.object().asNode();
         Member member = node == null ? null : Member.of(node);
         Member former = member == null ? members.remove(name) : members.put(name, member);
         String retired = retiredKey();
@@ -197,23 +203,34 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         again = false;
     }
 
-    /** Returns whether the Node has this key already. */
+    /** Returns whether the Node has this key already, and with it the node's site. */
     private boolean publish(String key) {
         if (self == null) {
             return false;
         }
-        if (self.metadata().annotation(EncryptionKeys.PUBLIC_KEY).equals(key)) {
+        NodeSite site =
+                key.isEmpty() ? NodeSite.MAIN : parts.wanted().get().tunnel().site();
+        Map<String, String> wanted = Map.of(
+                EncryptionKeys.PUBLIC_KEY, key,
+                EncryptionKeys.SITE, site.name(),
+                EncryptionKeys.EXTERNAL_ENDPOINT, site.externalEndpoint());
+        ObjectMetaView has = self.metadata();
+        if (wanted.entrySet().stream()
+                .allMatch(entry -> has.annotation(entry.getKey()).equals(entry.getValue()))) {
             return true;
         }
         ObjectNode patch = Json.object();
-        patch.putObject("metadata").putObject("annotations").put(EncryptionKeys.PUBLIC_KEY, key.isEmpty() ? null : key);
+        ObjectNode annotations = patch.putObject("metadata").putObject("annotations");
+        wanted.forEach((name, value) -> annotations.put(name, value.isEmpty() ? null : value));
         write("", WriteRequest.PatchType.MERGE, patch);
         return false;
     }
 
     /** Returns whether the Node has this condition already. */
     private boolean report(Report report) {
-        Optional<ObjectNode> patch = self == null ? Optional.empty() : report.patch(self, parts.clock().instant());
+        Optional<ObjectNode> patch = self == null
+                ? Optional.empty()
+                : report.patch(self, parts.clock().instant());
         patch.ifPresent(status -> write("status", WriteRequest.PatchType.STRATEGIC, status));
         return patch.isEmpty();
     }
@@ -221,7 +238,8 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     /** The next look repeats a write that has failed. */
     private void write(String subresource, WriteRequest.PatchType type, ObjectNode patch) {
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, parts.node());
-        WriteOptions options = WriteOptions.internal("node-encryption", parts.clock().instant());
+        WriteOptions options =
+                WriteOptions.internal("node-encryption", parts.clock().instant());
         parts.objects()
                 .write(new WriteRequest.Patch(key, subresource, type, Json.write(patch), options))
                 .whenComplete((_, failure) -> {

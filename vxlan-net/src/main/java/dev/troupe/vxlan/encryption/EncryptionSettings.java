@@ -1,8 +1,8 @@
 package dev.troupe.vxlan.encryption;
 
 import com.typesafe.config.Config;
-import java.time.Duration;
 import dev.troupe.protocol.network.NodeSite;
+import java.time.Duration;
 import java.util.Set;
 
 /**
@@ -18,7 +18,8 @@ public record EncryptionSettings(int udpPort, Duration keyLifetime, NodeSite sit
         requirePort(udpPort);
         clearPorts.forEach(EncryptionSettings::requirePort);
         if (!keyLifetime.isZero() && keyLifetime.compareTo(Duration.ofMinutes(1)) < 0) {
-            throw new IllegalArgumentException("troupe.wireguard.key-lifetime must be 0 or at least a minute: " + keyLifetime);
+            throw new IllegalArgumentException(
+                    "troupe.wireguard.key-lifetime must be 0 or at least a minute: " + keyLifetime);
         }
     }
 

@@ -1,26 +1,26 @@
 package dev.troupe.vxlan.encryption;
 
-import java.time.Duration;
-import dev.troupe.vxlan.encryption.plan.EncryptionRules;
-import dev.troupe.protocol.log.FailureLog;
-import java.io.IOException;
-import java.time.InstantSource;
 import dev.troupe.api.IpFamily;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.vxlan.encryption.plan.EncryptionRules;
 import dev.troupe.vxlan.encryption.plan.KeyStep;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
 import dev.troupe.vxlan.encryption.plan.Member;
 import dev.troupe.vxlan.encryption.plan.Mesh;
-import org.jspecify.annotations.Nullable;
 import dev.troupe.vxlan.encryption.plan.PeerPlan;
 import dev.troupe.vxlan.encryption.plan.Report;
 import dev.troupe.vxlan.encryption.plan.RoutePlan;
 import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.WireGuardState;
 import dev.troupe.vxlan.encryption.port.TunnelKernel;
 import dev.troupe.vxlan.encryption.port.TunnelStore;
-import dev.troupe.vxlan.encryption.plan.WireGuardState;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Brings the host's tunnel to the state that the plans want. Blocking; one call runs at a time. */
 public final class TunnelKeeper {
@@ -58,11 +58,10 @@ public final class TunnelKeeper {
     }
 
     /** Stops clear packets to the nodes that were known last. It needs neither WireGuard nor the control plane. */
-    public synchronized void guard(Tunnel own) throws IOException {
+    public synchronized void guard(Tunnel configured) throws IOException {
         TunnelStore.Known last = known();
-        if (!store.exists()) {
-            store.save(last);
-        }
+        Tunnel own = configured.among(last.members());
+        remember(last);
         kernel.guard(EncryptionRules.of(own, Mesh.of(own, last.members())));
     }
 
@@ -72,15 +71,15 @@ public final class TunnelKeeper {
      * @param members all nodes; null while they are unknown, for those that were known last
      * @param retiredKey is replaced if it is this node's
      */
-    public synchronized Outcome encrypt(Tunnel own, @Nullable List<Member> members, String retiredKey) throws IOException {
+    public synchronized Outcome encrypt(Tunnel configured, @Nullable List<Member> members, String retiredKey)
+            throws IOException {
         List<Member> all = members == null ? known().members() : members;
+        Tunnel own = configured.among(all);
         Mesh mesh = Mesh.of(own, all);
         kernel.guard(EncryptionRules.of(own, mesh));
         remember(new TunnelStore.Known(all, known().learned()));
         WireGuardState state = kernel.open(own.mtuBytes());
-        for (IpFamily family : RoutePlan.families(own)) {
-            kernel.route(family, RoutePlan.diff(own, family, mesh, kernel.routes(family)));
-        }
+        route(own, mesh);
         String published = all.stream()
                 .filter(member -> member.node().equals(own.node()))
                 .map(Member::key)
@@ -103,7 +102,7 @@ public final class TunnelKeeper {
 
     /** Removes everything, and gives running pods the MTU of a clear network. */
     public synchronized Outcome clear(Tunnel own) throws IOException {
-        if (store.exists()) {
+        if (known != null || store.exists()) {
             kernel.remove();
             store.remove();
             known = null;
@@ -111,6 +110,21 @@ public final class TunnelKeeper {
         }
         resizePods(own);
         return new Outcome("", Report.OFF);
+    }
+
+    /** A second address that the host has lost must not take the overlay with it. */
+    private void route(Tunnel own, Mesh mesh) throws IOException {
+        List<IpFamily> families = RoutePlan.families(own);
+        for (IpFamily family : families) {
+            try {
+                kernel.route(family, RoutePlan.diff(own, family, mesh, kernel.routes(family)));
+            } catch (IOException e) {
+                if (family == families.getFirst()) {
+                    throw e;
+                }
+                FAILURES.warn("route through the tunnel", family.apiName(), e);
+            }
+        }
     }
 
     private KeyStep.Keys keys(String published, String retiredKey) throws IOException {

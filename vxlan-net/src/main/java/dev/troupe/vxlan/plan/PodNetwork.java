@@ -108,6 +108,11 @@ public record PodNetwork(String name, String bridge, IpRanges subnets, int mtuBy
         return new PodNetwork(name, bridge, others, mtuBytes, reservations);
     }
 
+    /** The same with another MTU. */
+    public PodNetwork withMtu(int bytes) {
+        return new PodNetwork(name, bridge, subnets, bytes, reservations);
+    }
+
     /**
      * The CNI configuration. It has few plugins because each is a program that runs at the start and the end of every
      * pod: the node's nftables table handles host ports and masquerading, and the runtime handles loopback.

@@ -89,6 +89,11 @@ public record Vtep(
         return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, others, forwarder);
     }
 
+    /** The same with another MTU. */
+    public Vtep withMtu(int bytes) {
+        return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, bytes, subnets, forwarder);
+    }
+
     /** The subnet of the primary family. */
     public IpNetwork subnet() {
         return subnets.primary();

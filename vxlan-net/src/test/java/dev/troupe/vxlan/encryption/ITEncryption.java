@@ -1,49 +1,52 @@
 package dev.troupe.vxlan.encryption;
 
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.troupe.protocol.network.EncryptionKeys;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import dev.troupe.testkit.InMemoryCluster;
-import java.time.InstantSource;
-import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Arrays;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.ByteBuffer;
-import java.util.concurrent.Callable;
-import java.nio.channels.DatagramChannel;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.troupe.testkit.InNamespace;
-import java.net.InetSocketAddress;
-import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
-import java.util.List;
-import dev.troupe.vxlan.encryption.plan.Member;
-import dev.troupe.protocol.network.NodeSite;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import dev.troupe.host.process.ProcessExit;
-import dev.troupe.vxlan.encryption.plan.RoutePlan;
-import java.nio.channels.ServerSocketChannel;
-import java.net.Socket;
-import java.nio.channels.SocketChannel;
-import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.protocol.network.EncryptionKeys;
+import dev.troupe.protocol.network.NodeSite;
+import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.InNamespace;
+import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
+import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.vxlan.encryption.plan.RoutePlan;
+import java.io.IOException;
 import java.net.DatagramPacket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Real packets and real WireGuard between network namespaces, with a capture on the link between them. */
 class ITEncryption {
     private static final String MARKER = "bytes-of-a-pod;";
@@ -57,7 +60,7 @@ class ITEncryption {
     @TempDir
     private Path folder;
 
-    private Process capture;
+    private @Nullable Process capture;
 
     @BeforeEach
     void makeWire() {
@@ -105,7 +108,8 @@ class ITEncryption {
         TestNode second = node(1, NodeSite.MAIN);
         nodes.forEach(node -> node.overlay(nodes));
         startCapture();
-        assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT)).isTrue();
+        assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT))
+                .isTrue();
         assertThat(capturedMarker(first, second)).as("without encryption").isTrue();
 
         startCapture();
@@ -113,17 +117,23 @@ class ITEncryption {
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
         assertThat(sends(first.namespace, second.namespace, second.address)).isFalse();
         assertThat(capturedMarker(first, second)).as("to a peer without a key").isFalse();
-        assertThat(sends(second.podNamespace, first.podNamespace, first.pod)).as("clear VXLAN").isFalse();
+        assertThat(sends(second.podNamespace, first.podNamespace, first.pod))
+                .as("clear VXLAN")
+                .isFalse();
 
         startCapture();
         lookAll();
         lookAll();
         awaitTalk(first.podNamespace, second.podNamespace, second.pod);
         assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1370");
-        assertThat(talks(first.podNamespace, second.namespace, second.address, PORT)).isTrue();
-        assertThat(talks(first.podNamespace, second.namespace, second.address, TestNode.CLEAR_PORT)).isTrue();
-        assertThat(talks(first.namespace, second.namespace, second.address, PORT)).isTrue();
-        assertThat(talks(first.namespace, second.namespace, second.addressV6, PORT)).isTrue();
+        assertThat(talks(first.podNamespace, second.namespace, second.address, PORT))
+                .isTrue();
+        assertThat(talks(first.podNamespace, second.namespace, second.address, TestNode.CLEAR_PORT))
+                .isTrue();
+        assertThat(talks(first.namespace, second.namespace, second.address, PORT))
+                .isTrue();
+        assertThat(talks(first.namespace, second.namespace, second.addressV6, PORT))
+                .isTrue();
         assertThat(sends(second.podNamespace, first.podNamespace, first.pod)).isTrue();
         assertThat(first.encrypt(members(), "").reason()).isEqualTo("Encrypted");
         survivesTheJvmAndFailsClosed(first, second);
@@ -132,7 +142,8 @@ class ITEncryption {
         for (TestNode node : nodes) {
             node.restart().clear(node.tunnel(1450));
         }
-        assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT)).isTrue();
+        assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT))
+                .isTrue();
         assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1450");
         assertThat(TestNode.sh(first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip link"))
                 .doesNotContain("troupe_encryption", RoutePlan.TABLE, first.device);
@@ -144,7 +155,8 @@ class ITEncryption {
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isTrue();
 
         // As after a reboot.
-        new LinuxTunnel(List.of("ip", "netns", "exec", first.namespace), first.device, first.folder, List.of()).remove();
+        new LinuxTunnel(List.of("ip", "netns", "exec", first.namespace), first.device, first.folder, List.of())
+                .remove();
         TestNode.sh(first.namespace, "ip link delete troupe.vxlan");
         TunnelKeeper keeper = first.restart();
         keeper.guard(first.tunnel(1370));
@@ -173,19 +185,22 @@ class ITEncryption {
         startCapture();
         awaitTalk(control.podNamespace, home.podNamespace, home.pod);
         awaitTalk(home.podNamespace, office.podNamespace, office.pod);
-        assertThat(talks(control.namespace, home.namespace, home.address, TestNode.CLEAR_PORT)).isTrue();
+        assertThat(talks(control.namespace, home.namespace, home.address, TestNode.CLEAR_PORT))
+                .isTrue();
 
         for (TestNode node : List.of(home, control)) {
             String old = node.member().key();
             node.encrypt(members(), old);
-            assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key")).contains(old);
+            assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key"))
+                    .contains(old);
             lookAll();
             assertThat(node.member().key()).isNotEqualTo(old);
             assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key"))
                     .contains(node.member().key());
             awaitTalk(control.podNamespace, home.podNamespace, home.pod);
         }
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.folder.resolve("keys/private.key"))))
+        assertThat(PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(home.folder.resolve("keys/private.key"))))
                 .isEqualTo("rw-------");
 
         if (Files.exists(control.folder.resolve("wireguard-go.pid"))) {
@@ -214,13 +229,18 @@ class ITEncryption {
                     .map(node -> kit.spawn(node.actor(cluster, on, blocking)))
                     .toList();
             ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, "node-1");
-            Callable<String> published =
-                    () -> cluster.existing(key).metadata().annotation(EncryptionKeys.PUBLIC_KEY);
-            Callable<String> reason = () -> cluster.existing(key).asNode().status().condition(EncryptionKeys.CONDITION).reason();
+            Callable<String> published = () -> cluster.existing(key).metadata().annotation(EncryptionKeys.PUBLIC_KEY);
+            Callable<String> reason = () -> cluster.existing(key)
+                    .asNode()
+                    .status()
+                    .condition(EncryptionKeys.CONDITION)
+                    .reason();
             await().atMost(PATIENCE).until(reason, "Encrypted"::equals);
             String old = published.call();
             cluster.edit(key, node -> node.withObject("/metadata/annotations").put(EncryptionKeys.RETIRED_KEY, old));
-            await().atMost(PATIENCE).until(() -> !TestNode.sh(first.namespace, "wg show " + first.device).contains(old));
+            await().atMost(PATIENCE)
+                    .until(() -> !TestNode.sh(first.namespace, "wg show " + first.device)
+                            .contains(old));
             awaitTalk(first.namespace, second.namespace, second.address);
             if (Files.exists(first.folder.resolve("wireguard-go.pid"))) {
                 ProcessHandle process = ProcessHandle.of(first.processId()).orElseThrow();
@@ -243,9 +263,10 @@ class ITEncryption {
             capture.destroyForcibly().onExit().join();
         }
         Path log = folder.resolve("tcpdump.log");
-        capture = new ProcessBuilder("ip netns exec %s tcpdump -Z root -i leg1 -s 1600 -B 16384 --immediate-mode -U -w -"
-                        .formatted(wire)
-                        .split(" "))
+        capture = new ProcessBuilder(
+                        "ip netns exec %s tcpdump -Z root -i leg1 -s 1600 -B 16384 --immediate-mode -U -w -"
+                                .formatted(wire)
+                                .split(" "))
                 .redirectOutput(folder.resolve("capture").toFile())
                 .redirectError(log.toFile())
                 .start();
@@ -255,7 +276,8 @@ class ITEncryption {
     /** A text to the clear port, which must pass whatever the tunnel does, shows that the capture is complete. */
     private boolean capturedMarker(TestNode from, TestNode to) throws Exception {
         String end = UUID.randomUUID().toString();
-        assertThat(talks(from.namespace, to.namespace, to.address, TestNode.CLEAR_PORT, end)).isTrue();
+        assertThat(talks(from.namespace, to.namespace, to.address, TestNode.CLEAR_PORT, end))
+                .isTrue();
         Callable<String> captured = () -> Files.readString(folder.resolve("capture"), StandardCharsets.ISO_8859_1);
         return await().until(captured, text -> text.contains(end)).contains(MARKER);
     }
@@ -273,7 +295,8 @@ class ITEncryption {
     private static boolean talks(String from, String to, String address, int port, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         InetSocketAddress target = new InetSocketAddress(address, port);
-        try (ServerSocketChannel server = in(to, () -> ServerSocketChannel.open().bind(target));
+        try (ServerSocketChannel server =
+                        in(to, () -> ServerSocketChannel.open().bind(target));
                 SocketChannel channel = in(from, SocketChannel::open)) {
             Socket client = channel.socket();
             client.connect(target, 6 * WAIT_MILLIS);

@@ -1,26 +1,26 @@
 package dev.troupe.vxlan.encryption;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.actor.typed.Behavior;
-import dev.troupe.testkit.Builders;
-import java.util.concurrent.Executor;
-import dev.troupe.testkit.InMemoryCluster;
-import java.time.Duration;
-import java.nio.file.Files;
-import dev.troupe.testkit.HostProgram;
-import java.io.IOException;
-import java.time.InstantSource;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
-import java.util.List;
-import dev.troupe.vxlan.encryption.plan.Member;
 import dev.troupe.protocol.network.NodeSite;
-import java.nio.file.Path;
-import dev.troupe.vxlan.encryption.plan.Report;
-import java.util.Set;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.testkit.Builders;
+import dev.troupe.testkit.HostProgram;
+import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
 import dev.troupe.vxlan.encryption.adapter.TunnelFiles;
+import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.vxlan.encryption.plan.Report;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.typed.Behavior;
 
 /** A network namespace as a node, with the real overlay and tunnel, and one pod in a namespace of its own. */
 final class TestNode {
@@ -71,7 +71,8 @@ final class TestNode {
                 ip link set veth0 master pods0 up
                 ip -n %6$s addr add 10.98.%1$d.2/24 dev eth0; ip -n %6$s link set eth0 up
                 ip -n %6$s route add default via 10.98.%1$d.1
-                """.formatted(number, other, bridge, address, addressV6, podNamespace, address.replaceAll("\\d+$", "254")));
+                """.formatted(
+                        number, other, bridge, address, addressV6, podNamespace, address.replaceAll("\\d+$", "254")));
     }
 
     void remove() throws IOException {
@@ -110,13 +111,26 @@ final class TestNode {
                 List.of(IpAddress.parse(address), IpAddress.parse(addressV6)),
                 site,
                 Set.of(CLEAR_PORT),
-                new Tunnel.Pods("pods0", OVERLAY, 77, 4789, IpNetwork.parse("10.98." + number + ".0/24"), List.of(IpNetwork.parse("10.98.0.0/16")), podMtuBytes));
+                new Tunnel.Pods(
+                        "pods0",
+                        OVERLAY,
+                        77,
+                        4789,
+                        IpNetwork.parse("10.98." + number + ".0/24"),
+                        List.of(IpNetwork.parse("10.98.0.0/16")),
+                        podMtuBytes));
     }
 
     /** The first node is the control node. */
     Member member() {
         return new Member(
-                "node-" + number, "", number == 1, List.of(address, addressV6), key, site.name(), site.externalEndpoint());
+                "node-" + number,
+                "",
+                number == 1,
+                List.of(address, addressV6),
+                key,
+                site.name(),
+                site.externalEndpoint());
     }
 
     /** Looks once, and publishes its key. */
@@ -129,11 +143,12 @@ final class TestNode {
     /** Registers its Node, and returns its actor. */
     Behavior<Encryption.Command> actor(InMemoryCluster cluster, AtomicBoolean on, Executor blocking) {
         String name = "node-" + number;
-        cluster.create(Builders.node(name).with(node -> node.withObject("/status")
-                .putArray("addresses")
-                .addObject()
-                .put("type", "InternalIP")
-                .put("address", address)));
+        cluster.create(Builders.node(name)
+                .with(node -> node.withObject("/status")
+                        .putArray("addresses")
+                        .addObject()
+                        .put("type", "InternalIP")
+                        .put("address", address)));
         return Encryption.create(new Encryption.Parts(
                 name,
                 () -> new Encryption.Wanted(tunnel(on.get() ? 1370 : 1450), on.get()),
@@ -150,7 +165,9 @@ final class TestNode {
                 ip link add %1$s address 02:74:00:00:00:0%2$d type vxlan id 77 local %3$s dev eth0 dstport 4789 nolearning
                 ip addr add 10.98.%2$d.0/32 dev %1$s; ip link set %1$s up
                 """.formatted(OVERLAY, number, address));
-        nodes.stream().filter(other -> !other.equals(this)).forEach(other -> script.append("""
+        nodes.stream()
+                .filter(other -> !other.equals(this))
+                .forEach(other -> script.append("""
                 ip neigh add 10.98.%2$d.0 lladdr 02:74:00:00:00:0%2$d dev %1$s nud permanent
                 bridge fdb add 02:74:00:00:00:0%2$d dev %1$s dst %3$s self permanent
                 ip route add 10.98.%2$d.0/24 via 10.98.%2$d.0 dev %1$s onlink

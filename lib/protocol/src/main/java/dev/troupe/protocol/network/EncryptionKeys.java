@@ -23,5 +23,8 @@ public final class EncryptionKeys {
     /** The condition that says whether the node's tunnel works. */
     public static final String CONDITION = "NetworkEncrypted";
 
+    /** The reason of {@link #CONDITION} when the node has a session with each peer. */
+    public static final String ENCRYPTED = "Encrypted";
+
     private EncryptionKeys() {}
 }

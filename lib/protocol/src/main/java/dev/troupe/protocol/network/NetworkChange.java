@@ -101,6 +101,9 @@ public final class NetworkChange {
         ClusterNetwork before =
                 present.orElseThrow(() -> new IllegalArgumentException("no node has told the cluster's network yet"));
         before.requireSuccessor(wanted);
+        if (wanted.encryption() != before.encryption()) {
+            EncryptionChange.check(nodes, wanted.encryption());
+        }
         if (wanted.families().size() > before.families().size()) {
             nodes.stream().filter(node -> toldBy(node).isPresent()).forEach(node -> checkAdded(node, wanted));
         }

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 public record NodeSite(String name, String externalEndpoint) {
     private static final Pattern NAME = Pattern.compile("|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
-    private static final Pattern ENDPOINT = Pattern.compile("(?:\\[([0-9a-fA-F]*:[0-9a-fA-F:]+)]|([0-9.]+)):([1-9]\\d{0,4})");
+    private static final Pattern ENDPOINT =
+            Pattern.compile("(?:\\[([0-9a-fA-F]*:[0-9a-fA-F:]+)]|([0-9.]+)):([1-9]\\d{0,4})");
 
     /** A node that all others reach at its own address. */
     public static final NodeSite MAIN = new NodeSite("", "");
@@ -21,7 +22,8 @@ public record NodeSite(String name, String externalEndpoint) {
     /** @throws IllegalArgumentException for a malformed name or endpoint */
     public NodeSite {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("the name of a site must be at most 63 lower case letters, digits and '-'");
+            throw new IllegalArgumentException(
+                    "the name of a site must be at most 63 lower case letters, digits and '-'");
         }
         if (!externalEndpoint.isEmpty() && !isEndpoint(externalEndpoint)) {
             throw new IllegalArgumentException(

@@ -1,11 +1,11 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import java.io.IOException;
-import dev.troupe.api.Json;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.host.process.Subprocess;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
-import dev.troupe.host.process.Subprocess;
 
 /**
  * Runs the host's programs in a node's network namespace.
@@ -28,8 +28,8 @@ record Commands(List<String> prefix) {
 
     /** The list that {@code ip -j} prints; empty if the device or the table does not exist. */
     JsonNode list(String... arguments) throws IOException {
-        Subprocess.Result listed =
-                attempt(Stream.concat(Stream.of("ip", "-j"), Stream.of(arguments)).toArray(String[]::new));
+        Subprocess.Result listed = attempt(
+                Stream.concat(Stream.of("ip", "-j"), Stream.of(arguments)).toArray(String[]::new));
         if (!listed.ok() && !listed.errors().contains("does not exist")) {
             throw new IOException("ip " + String.join(" ", arguments) + " failed: " + listed.said());
         }

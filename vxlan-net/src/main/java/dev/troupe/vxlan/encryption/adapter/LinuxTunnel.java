@@ -1,28 +1,28 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import dev.troupe.vxlan.encryption.plan.Tunnel;
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.troupe.vxlan.encryption.plan.EncryptionRules;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.host.network.Nftables;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.vxlan.encryption.plan.EncryptionRules;
+import dev.troupe.vxlan.encryption.plan.RoutePlan;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.WireGuardState;
+import dev.troupe.vxlan.encryption.port.TunnelKernel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import dev.troupe.host.network.Nftables;
-import java.nio.file.Path;
-import dev.troupe.vxlan.encryption.plan.RoutePlan;
-import java.util.Set;
-import dev.troupe.host.process.Subprocess;
-import dev.troupe.vxlan.encryption.port.TunnelKernel;
-import dev.troupe.vxlan.encryption.plan.WireGuardState;
 
 /**
  * The kernel's WireGuard device, or else a TUN device with wireguard-go. The TUN device is persistent, so its routes stay
@@ -82,7 +82,8 @@ public final class LinuxTunnel implements TunnelKernel {
     }
 
     private String listing() throws IOException {
-        return commands.attempt("nft", "-s", "list table " + EncryptionRules.TABLE).output();
+        return commands.attempt("nft", "-s", "list table " + EncryptionRules.TABLE)
+                .output();
     }
 
     @Override
@@ -148,7 +149,8 @@ public final class LinuxTunnel implements TunnelKernel {
                 // It hangs; the next look starts another one.
                 process.stop();
             }
-            throw new IOException("cannot read the device " + device + ": " + dump.errors().strip());
+            throw new IOException(
+                    "cannot read the device " + device + ": " + dump.errors().strip());
         }
         return WireGuardState.parse(dump.output());
     }
@@ -183,7 +185,9 @@ public final class LinuxTunnel implements TunnelKernel {
         }
         Map<IpAddress, String> routes = new HashMap<>();
         for (JsonNode route : commands.list(option(family), "route", "show", "table", RoutePlan.TABLE)) {
-            String source = IpAddress.read(Json.text(route, "prefsrc")).map(IpAddress::toString).orElse("");
+            String source = IpAddress.read(Json.text(route, "prefsrc"))
+                    .map(IpAddress::toString)
+                    .orElse("");
             IpAddress.read(Json.text(route, "dst")).ifPresent(address -> routes.put(address, source));
         }
         return new RoutePlan.State(rules, routes);

@@ -1,18 +1,18 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.vxlan.encryption.plan.Tunnel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Changes the MTU of running pods. All pods on a bridge need the same one: a link drops a frame that is too large for it,
@@ -39,8 +39,10 @@ record PodLinks(Commands commands, List<Path> folders) {
             int index = otherEnd(inside, pods);
             // The node's end is changed last, and so shows that both are done.
             if (differing.containsKey(index)
-                    && inside.attempt("ip", "link", "set", "dev", "eth0", "mtu", mtu).ok()
-                    && commands.attempt("ip", "link", "set", "dev", differing.get(index), "mtu", mtu).ok()) {
+                    && inside.attempt("ip", "link", "set", "dev", "eth0", "mtu", mtu)
+                            .ok()
+                    && commands.attempt("ip", "link", "set", "dev", differing.get(index), "mtu", mtu)
+                            .ok()) {
                 differing.remove(index);
             }
         }

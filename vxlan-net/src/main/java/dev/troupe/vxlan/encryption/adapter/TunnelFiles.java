@@ -1,24 +1,24 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import dev.troupe.host.file.DurableFiles;
 import dev.troupe.api.Failures;
-import dev.troupe.host.file.FileTrees;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
 import dev.troupe.api.Json;
-import dev.troupe.vxlan.encryption.plan.KeyStep;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Programs;
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.vxlan.encryption.plan.KeyStep;
 import dev.troupe.vxlan.encryption.port.TunnelStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A folder that only root can read, with the private keys and the last known nodes. {@code wg} makes the keys. */
 public final class TunnelFiles implements TunnelStore {
@@ -124,6 +124,7 @@ public final class TunnelFiles implements TunnelStore {
     }
 
     private static String publicKey(Path file) throws IOException {
-        return Subprocess.output(List.of("wg", "pubkey"), Files.readString(file)).strip();
+        return Subprocess.output(List.of("wg", "pubkey"), Files.readString(file))
+                .strip();
     }
 }

@@ -1,20 +1,20 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import java.time.Duration;
+import dev.troupe.host.file.ProcessLog;
 import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.host.process.ProcessExit;
+import dev.troupe.host.process.Programs;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.troupe.host.process.ProcessExit;
-import dev.troupe.host.file.ProcessLog;
-import dev.troupe.host.process.Programs;
 
 /** The process behind a TUN device. It has a session of its own and outlives the JVM; the next JVM adopts it. */
 final class WireGuardGo {

@@ -1,9 +1,9 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import java.util.Arrays;
 import java.nio.file.Files;
-import java.util.Optional;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
 
 /** Finds out what a host lacks for encryption, without starting a program. */
 public final class WireGuardPrograms {
@@ -27,6 +27,7 @@ public final class WireGuardPrograms {
 
     private static boolean kernelHasIt() {
         return Files.exists(Path.of("/sys/module/wireguard"))
-                || Files.exists(Path.of("/lib/modules", System.getProperty("os.version"), "kernel/drivers/net/wireguard"));
+                || Files.exists(
+                        Path.of("/lib/modules", System.getProperty("os.version"), "kernel/drivers/net/wireguard"));
     }
 }

@@ -1,14 +1,14 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The nftables table that marks packets for the tunnel, and drops them if they would leave any other way. It does not
@@ -107,11 +107,15 @@ public final class EncryptionRules {
     }
 
     private static List<IpAddress> only(IpFamily family, Collection<IpAddress> addresses) {
-        return addresses.stream().filter(address -> IpFamily.of(address) == family).toList();
+        return addresses.stream()
+                .filter(address -> IpFamily.of(address) == family)
+                .toList();
     }
 
     private static <T> String lines(List<T> elements, Function<T, String> rule) {
-        return elements.stream().map(element -> "    " + rule.apply(element) + "\n").collect(Collectors.joining());
+        return elements.stream()
+                .map(element -> "    " + rule.apply(element) + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String set(String name, String type, Collection<?> elements) {

@@ -1,11 +1,15 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.Comparator;
-import dev.troupe.protocol.network.EncryptionKeys;
-import java.util.List;
-import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.network.EncryptionKeys;
+import dev.troupe.protocol.node.NodeKeys;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * What a Node object says about its end of the tunnels, as it is written there.
@@ -25,7 +29,8 @@ public record Member(
         String externalEndpoint) {
 
     /** The oldest node first. */
-    static final Comparator<Member> BY_AGE = Comparator.comparing(Member::created).thenComparing(Member::node);
+    static final Comparator<Member> BY_AGE =
+            Comparator.comparing(Member::created).thenComparing(Member::node);
 
     public Member {
         addresses = List.copyOf(addresses);
@@ -41,5 +46,13 @@ public record Member(
                 metadata.annotation(EncryptionKeys.PUBLIC_KEY),
                 metadata.annotation(EncryptionKeys.SITE),
                 metadata.annotation(EncryptionKeys.EXTERNAL_ENDPOINT));
+    }
+
+    /** Its first address of each family, in its order. */
+    List<IpAddress> tunnelAddresses() {
+        Map<IpFamily, IpAddress> first = new LinkedHashMap<>();
+        addresses.forEach(
+                text -> IpAddress.read(text).ifPresent(address -> first.putIfAbsent(IpFamily.of(address), address)));
+        return List.copyOf(first.values());
     }
 }

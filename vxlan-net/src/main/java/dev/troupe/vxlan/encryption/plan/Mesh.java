@@ -1,24 +1,23 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import dev.troupe.api.Authority;
-import java.util.Collection;
 import dev.troupe.api.Failures;
-import java.util.HashSet;
-import java.net.InetAddress;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import dev.troupe.protocol.network.NodeSite;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.troupe.protocol.network.NodeSite;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * How this node reaches the others.
@@ -29,7 +28,10 @@ import java.util.TreeSet;
  * @param problems names of nodes that cannot be reached, with the reason
  */
 public record Mesh(
-        SortedSet<IpAddress> addresses, SortedSet<IpAddress> direct, List<Link> links, SortedMap<String, String> problems) {
+        SortedSet<IpAddress> addresses,
+        SortedSet<IpAddress> direct,
+        List<Link> links,
+        SortedMap<String, String> problems) {
 
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
 
@@ -64,11 +66,7 @@ public record Mesh(
     }
 
     private Keyed admit(Tunnel own, Member member, Set<String> keys) {
-        List<IpAddress> claimed = Arrays.stream(IpFamily.values())
-                .flatMap(family -> member.addresses().stream()
-                        .flatMap(text -> IpAddress.read(text).stream())
-                        .filter(address -> IpFamily.of(address) == family)
-                        .limit(1))
+        List<IpAddress> claimed = member.tunnelAddresses().stream()
                 .filter(address -> isFree(own, address))
                 .toList();
         addresses.addAll(claimed);
@@ -119,8 +117,8 @@ public record Mesh(
                                         peer.member().node(), "both are behind NAT, and no control node can relay"));
             }
         }
-        allowed.forEach((peer, sources) ->
-                links.add(new Link(peer.member().node(), peer.member().key(), endpoint(own, peer), List.copyOf(sources))));
+        allowed.forEach((peer, sources) -> links.add(
+                new Link(peer.member().node(), peer.member().key(), endpoint(own, peer), List.copyOf(sources))));
     }
 
     private static boolean meet(NodeSite one, NodeSite other) {

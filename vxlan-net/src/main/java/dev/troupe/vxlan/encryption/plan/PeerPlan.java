@@ -1,17 +1,17 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.time.Instant;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The changes of the WireGuard device's peers. Peers that are as they should be keep their sessions. */
 public final class PeerPlan {
@@ -94,7 +94,8 @@ public final class PeerPlan {
     public static List<String> silent(Mesh mesh, WireGuardState state, Instant now) {
         Map<String, WireGuardState.Session> sessions = state.byKey();
         return mesh.links().stream()
-                .filter(link -> !sessions.containsKey(link.key()) || !sessions.get(link.key()).isLive(now))
+                .filter(link -> !sessions.containsKey(link.key())
+                        || !sessions.get(link.key()).isLive(now))
                 .map(Mesh.Link::node)
                 .toList();
     }

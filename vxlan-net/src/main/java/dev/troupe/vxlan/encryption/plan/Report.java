@@ -1,18 +1,18 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.stream.Collectors;
-import dev.troupe.api.view.ConditionView;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.Timestamps;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.network.EncryptionKeys;
 import java.time.Instant;
-import dev.troupe.api.Json;
 import java.util.List;
-import dev.troupe.api.view.NodeView;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.SortedMap;
-import dev.troupe.api.Timestamps;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The Node's condition about encryption.
@@ -31,7 +31,7 @@ public record Report(boolean works, String reason, String message) {
         silent.forEach(node -> problems.put(node, "no handshake"));
         String message = implementation + " encrypts packets to other nodes";
         if (problems.isEmpty()) {
-            return new Report(true, "Encrypted", message);
+            return new Report(true, EncryptionKeys.ENCRYPTED, message);
         }
         String named = problems.entrySet().stream()
                 .limit(MOST_NAMED)

@@ -1,8 +1,8 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.ArrayList;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +40,8 @@ public final class RoutePlan {
         mesh.addresses().stream()
                 .filter(address -> IpFamily.of(address) == family)
                 .filter(address -> !source.toString().equals(state.routes().get(address)))
-                .forEach(address ->
-                        lines.add("route replace %s dev %s src %s table %s".formatted(address, own.device(), source, TABLE)));
+                .forEach(address -> lines.add(
+                        "route replace %s dev %s src %s table %s".formatted(address, own.device(), source, TABLE)));
         state.routes().keySet().stream()
                 .filter(address -> !mesh.addresses().contains(address))
                 .sorted()

@@ -1,11 +1,12 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.HexFormat;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
-import java.util.List;
 import dev.troupe.protocol.network.NodeSite;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,6 +38,7 @@ public record Tunnel(
 
     private static final String DEVICE = "troupe.wg";
     private static final int MIN_IPV6_MTU_BYTES = 1280;
+    private static final int MIN_IPV4_MTU_BYTES = 576;
 
     /**
      * The pod network that the tunnel carries.
@@ -47,7 +49,14 @@ public record Tunnel(
      * @param ranges of pods and of cluster IPs
      * @param mtuBytes the largest packet of a pod
      */
-    public record Pods(String bridge, String overlay, int vni, int vxlanPort, IpNetwork subnet, List<IpNetwork> ranges, int mtuBytes) {
+    public record Pods(
+            String bridge,
+            String overlay,
+            int vni,
+            int vxlanPort,
+            IpNetwork subnet,
+            List<IpNetwork> ranges,
+            int mtuBytes) {
         public Pods {
             ranges = List.copyOf(ranges);
         }
@@ -58,9 +67,30 @@ public record Tunnel(
         clearPorts = Set.copyOf(clearPorts);
     }
 
+    /**
+     * The MTU of pods inside of the tunnel. If that is less than their family needs, frames are sent in fragments.
+     *
+     * @param clearMtuBytes their MTU without it
+     */
+    public static int podMtuBytes(int clearMtuBytes, List<IpFamily> families) {
+        int least = families.contains(IpFamily.V6) ? MIN_IPV6_MTU_BYTES : MIN_IPV4_MTU_BYTES;
+        return Math.min(clearMtuBytes, Math.max(clearMtuBytes - OVERHEAD_BYTES, least));
+    }
+
     /** The device's name on a node whose pod network has this name. */
     public static String deviceOf(String network) {
         return network.equals("troupe") ? DEVICE : DEVICE + HexFormat.of().toHexDigits(network.hashCode(), 6);
+    }
+
+    /** With the address of a further family that this node's own Node has, as its peers see it. */
+    public Tunnel among(List<Member> members) {
+        List<IpAddress> all = new ArrayList<>(addresses);
+        members.stream()
+                .filter(member -> member.node().equals(node))
+                .flatMap(member -> member.tunnelAddresses().stream())
+                .filter(address -> address(IpFamily.of(address)).isEmpty())
+                .forEach(all::add);
+        return new Tunnel(node, device, udpPort, underlayMtuBytes, all, site, clearPorts, pods);
     }
 
     /** The largest packet inside. With less than IPv6 needs, the kernel would take this family off the device. */

@@ -1,13 +1,13 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import dev.troupe.api.IpNetwork;
 import java.time.Duration;
 import java.time.Instant;
-import dev.troupe.api.IpNetwork;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The configuration of the WireGuard device, without its private key.

@@ -1,11 +1,11 @@
 package dev.troupe.vxlan.encryption.port;
 
-import dev.troupe.vxlan.encryption.plan.Tunnel;
-import java.io.IOException;
 import dev.troupe.api.IpFamily;
-import java.util.List;
 import dev.troupe.vxlan.encryption.plan.RoutePlan;
+import dev.troupe.vxlan.encryption.plan.Tunnel;
 import dev.troupe.vxlan.encryption.plan.WireGuardState;
+import java.io.IOException;
+import java.util.List;
 
 /** The WireGuard device with its rules and routes, in the network namespace of this node. Blocking. */
 public interface TunnelKernel {

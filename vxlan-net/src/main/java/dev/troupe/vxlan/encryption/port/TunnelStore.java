@@ -1,10 +1,10 @@
 package dev.troupe.vxlan.encryption.port;
 
-import java.io.IOException;
 import dev.troupe.vxlan.encryption.plan.KeyStep;
+import dev.troupe.vxlan.encryption.plan.Member;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import dev.troupe.vxlan.encryption.plan.Member;
 
 /** What a node keeps about its tunnels across a reboot. Blocking. */
 public interface TunnelStore {

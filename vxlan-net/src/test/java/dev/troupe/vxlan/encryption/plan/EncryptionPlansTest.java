@@ -1,16 +1,17 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.Base64;
-import java.time.Duration;
-import java.time.Instant;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.NodeSite;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import dev.troupe.protocol.network.NodeSite;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class EncryptionPlansTest {
     private static final Instant NOW = Instant.parse("2026-03-01T00:00:00Z");
@@ -105,7 +106,8 @@ class EncryptionPlansTest {
         assertThat(PeerPlan.diff(mesh, state, PeerPlan.learned(mesh, state, Map.of()), NOW))
                 .map(step -> String.join(" ", step))
                 .containsExactly(
-                        "peer " + key(2) + " endpoint 203.0.113.9:4711 allowed-ips 192.0.2.2/32 persistent-keepalive 20",
+                        "peer " + key(2)
+                                + " endpoint 203.0.113.9:4711 allowed-ips 192.0.2.2/32 persistent-keepalive 20",
                         "peer " + key(8) + " remove");
     }
 
@@ -113,7 +115,8 @@ class EncryptionPlansTest {
     void aKeyIsReplacedOnlyAfterTheNodeShowsTheNextOne() {
         Duration month = Duration.ofDays(30);
         KeyStep.Keys one = new KeyStep.Keys("a", NOW, "");
-        assertThat(KeyStep.of(one, "a", "older", month, NOW.plus(month).minusSeconds(1))).isEqualTo(KeyStep.KEEP);
+        assertThat(KeyStep.of(one, "a", "older", month, NOW.plus(month).minusSeconds(1)))
+                .isEqualTo(KeyStep.KEEP);
         assertThat(KeyStep.of(one, "a", "", month, NOW.plus(month))).isEqualTo(KeyStep.PREPARE);
         assertThat(KeyStep.of(one, "a", "", Duration.ZERO, NOW.plus(month))).isEqualTo(KeyStep.KEEP);
         assertThat(KeyStep.of(one, "a", "a", month, NOW)).isEqualTo(KeyStep.PREPARE);

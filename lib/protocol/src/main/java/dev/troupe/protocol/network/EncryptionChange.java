@@ -1,0 +1,44 @@
+package dev.troupe.protocol.network;
+
+import dev.troupe.api.view.NodeView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Decides whether all nodes can follow when encryption is switched on or off. */
+final class EncryptionChange {
+    private EncryptionChange() {}
+
+    /** @throws IllegalArgumentException with the nodes that would be cut off, and why */
+    static void check(List<NodeView> nodes, ClusterNetwork.Encryption wanted) {
+        boolean on = wanted == ClusterNetwork.Encryption.WIREGUARD;
+        String obstacles = nodes.stream()
+                .flatMap(node -> (on ? lack(node) : need(node, nodes))
+                        .map(why -> node.metadata().name() + " (" + why + ")").stream())
+                .collect(Collectors.joining(", "));
+        if (!obstacles.isEmpty()) {
+            throw new IllegalArgumentException(
+                    on
+                            ? "these nodes cannot encrypt: " + obstacles + "; a node tells what it has when it starts"
+                            : "these nodes can only be reached through the tunnel: " + obstacles
+                                    + "; delete them first");
+        }
+    }
+
+    /** A node without the annotation has no network of its own, or is of an older release, which is refused before. */
+    private static Optional<String> lack(NodeView node) {
+        return Optional.of(node.metadata().annotation(EncryptionKeys.SUPPORT))
+                .filter(told -> !told.isEmpty() && !told.equals(EncryptionKeys.SUPPORTED));
+    }
+
+    private static Optional<String> need(NodeView node, List<NodeView> nodes) {
+        return Optional.of(site(node))
+                .filter(site -> !site.isEmpty()
+                        && nodes.stream().anyMatch(other -> !site(other).equals(site)))
+                .map(site -> "site " + site);
+    }
+
+    private static String site(NodeView node) {
+        return node.metadata().annotation(EncryptionKeys.SITE);
+    }
+}
