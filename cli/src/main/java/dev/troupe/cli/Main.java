@@ -48,6 +48,7 @@ import dev.troupe.cli.command.UpgradeCommand;
 import dev.troupe.cli.command.UserCommand;
 import dev.troupe.cli.command.VolumeCommand;
 import dev.troupe.cli.command.WhyCommand;
+import dev.troupe.host.network.MachineRoutes;
 import dev.troupe.host.terminal.TerminalStream;
 import dev.troupe.host.terminal.TerminalText;
 import dev.troupe.server.TroupeVersion;
@@ -122,6 +123,8 @@ public sealed class Main implements Runnable {
             })
     public static final class Complete extends Main {}
 
+    private static final String PREFER_IPV6 = "java.net.preferIPv6Addresses";
+
     /** Commands that work for a node, with their output in a log file. */
     private static final Set<String> LOGGING =
             Set.of("node-run", "node-shutdown", "dns-stand-in", "restore-run", "train-run");
@@ -138,6 +141,11 @@ public sealed class Main implements Runnable {
         }
         // Before the JDK's HTTP client is loaded: otherwise it withholds the password in HTTPS_PROXY from the proxy.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+        if (System.getProperty(PREFER_IPV6) == null && MachineRoutes.THIS.hasOnlyIpv6()) {
+            // Before the JDK's addresses are loaded. Its clients try only the first address of a name, by default an
+            // IPv4 one.
+            System.setProperty(PREFER_IPV6, "true");
+        }
         int exitCode = ClientArchive.isRunning() ? runAsClient(arguments) : run(arguments);
         if (exitCode != NodeRunCommand.KEEPS_RUNNING) {
             System.exit(exitCode);

@@ -3,6 +3,7 @@ package dev.troupe.server;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.addons.AddOns;
+import dev.troupe.api.Authority;
 import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
@@ -299,7 +300,7 @@ final class ControlNodeStart {
                 () -> !succession.hasGivenWay() && layer.lease().valid(),
                 member.failover(),
                 () -> api.drain(sharedAddress));
-        URI server = URI.create("https://" + node.address() + ':' + api.port());
+        URI server = Authority.https(node.address(), api.port());
         Supplier<RestClient> clients =
                 () -> AddOns.clients(server, member.certificates().pki().authority(), clock)
                         .get();

@@ -8,8 +8,10 @@ import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.join.NodeJoinHandler;
+import dev.troupe.host.network.HostAddress;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.pki.CaFiles;
+import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.join.NodeCredentials;
@@ -27,18 +29,25 @@ import java.util.Map;
 
 /** The parts of this node that handle the joining of machines, and the settings from its own joining. */
 record NodeJoinSetup(
-        NodeConfig node, JoiningSettings settings, PersistenceSettings database, ServiceNetworkConfig ranges) {
+        NodeConfig node,
+        JoiningSettings settings,
+        PersistenceSettings database,
+        ServiceNetworkConfig ranges,
+        List<String> reportedAddresses) {
     static NodeJoinSetup of(Config config, NodeConfig node) {
         return new NodeJoinSetup(
                 node,
                 JoiningSettings.from(config),
                 PersistenceSettings.from(config),
-                ServiceNetworkConfig.from(config));
+                ServiceNetworkConfig.from(config),
+                config.getStringList("troupe.node.addresses"));
     }
 
     /** Opens the API's certificates, valid for this node and for the common names of all control nodes. */
     Pki openPki(Instant now) {
         List<String> addresses = new ArrayList<>(List.of(node.address(), ranges.apiAddress()));
+        reportedAddresses.stream().filter(CertificateAuthority::isAddress).forEach(addresses::add);
+        HostAddress.beside(node.address()).ifPresent(addresses::add);
         List<String> names = new ArrayList<>(List.of(node.name()));
         for (String shared : settings.certificateNames()) {
             (IpAddress.read(shared).isPresent() ? addresses : names).add(shared);

@@ -1,5 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.backup.Archive;
@@ -21,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -54,11 +57,10 @@ public final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--pod-network-cidr",
             paramLabel = "CIDR",
-            defaultValue = "10.17.0.0/16",
             description =
                     "The address range of pods, or one of each family, as 10.17.0.0/16,fd17::/56; each node gets a part"
-                            + " (default: ${DEFAULT-VALUE}).")
-    private String podCidr = "10.17.0.0/16";
+                            + " (default: 10.17.0.0/16, or fd17::/56 on a node with an IPv6 address).")
+    private @Nullable String podCidr;
 
     @Option(
             names = "--node-cidr-mask-size",
@@ -91,9 +93,9 @@ public final class InitCommand implements Callable<Integer> {
     @Option(
             names = {"--service-cidr", "--services-cidr"},
             paramLabel = "CIDR",
-            defaultValue = "10.96.0.0/12",
-            description = "The address range of Services, or one of each family (default: ${DEFAULT-VALUE}).")
-    private String serviceCidr = "10.96.0.0/12";
+            description =
+                    "The address range of Services, or one of each family (default: 10.96.0.0/12, or fd96::/108).")
+    private @Nullable String serviceCidr;
 
     @Option(
             names = "--control-plane-endpoint",
@@ -238,7 +240,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         Path passwordFile = databasePasswordFile;
         return new Initialization.Options(
-                machine.machine(roles),
+                machine.machine(roles, network.ranges().services().families().getFirst()),
                 network.ranges(),
                 network.overlay(),
                 Optional.of(network.endpoint()).filter(text -> !text.isEmpty()).map(ServerAddress::parse),
@@ -256,9 +258,12 @@ public final class InitCommand implements Callable<Integer> {
 
     private JoiningSettings newNetwork() {
         Vtep.requireNumbers(vxlanId, vxlanPort);
+        boolean v6 = (podCidr == null || serviceCidr == null)
+                && !IpAddress.parse(machine.address(IpFamily.V4)).isV4();
+        String pods = Objects.requireNonNullElse(podCidr, v6 ? "fd17::/56" : "10.17.0.0/16");
+        String services = Objects.requireNonNullElse(serviceCidr, v6 ? "fd96::/108" : "10.96.0.0/12");
         return new JoiningSettings(
-                ClusterNetwork.of(podCidr, serviceCidr, nodePrefix, nodePrefixV6)
-                        .checked(),
+                ClusterNetwork.of(pods, services, nodePrefix, nodePrefixV6).checked(),
                 endpoint == null ? "" : ServerAddress.parse(endpoint).toString(),
                 announceEndpoint,
                 List.of(),

@@ -124,12 +124,14 @@ public final class MachineOptions {
         return roles;
     }
 
-    NodeDirectories layout() {
-        return where.layout();
+    /** @param preferred the family, if no address is given and the machine has a default route for both */
+    String address(IpFamily preferred) {
+        List<String> given = givenAddresses();
+        return given.isEmpty() ? HostAddress.ofDefaultRoute(preferred, IpFamily.V4, IpFamily.V6) : given.getFirst();
     }
 
-    NodeSettings.Machine machine(List<String> actualRoles) {
-        return machine(actualRoles, IpFamily.V4);
+    NodeDirectories layout() {
+        return where.layout();
     }
 
     /**
@@ -141,9 +143,7 @@ public final class MachineOptions {
             throw new IllegalArgumentException(
                     "--role " + String.join(",", actualRoles) + ": must be control or worker");
         }
-        List<String> given = givenAddresses();
-        String advertised =
-                given.isEmpty() ? HostAddress.ofDefaultRoute(preferred, IpFamily.V4, IpFamily.V6) : given.getFirst();
+        String advertised = address(preferred);
         MachineNetwork.requireMtu(advertised);
         List<String> allTaints = new ArrayList<>(taints);
         allTaints.forEach(NodeTaint::parse);

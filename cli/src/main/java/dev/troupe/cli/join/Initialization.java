@@ -2,18 +2,18 @@ package dev.troupe.cli.join;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.authentication.BootstrapToken;
 import dev.troupe.authentication.BootstrapTokenSecret;
 import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.host.network.HostAddress;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.network.ClusterNetwork;
-import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class Initialization {
             if (!machine.control()) {
                 throw new IllegalArgumentException("the first node of a cluster must have the role control");
             }
-            MachineNetwork.require(ranges.pods().toString(), ranges.services().toString(), machine.address());
+            machine.require(ranges.pods().toString(), ranges.services().toString());
             if (announced) {
                 checkAnnounced(machine, endpoint.orElse(null));
             }
@@ -86,14 +86,15 @@ public final class Initialization {
     }
 
     private static void checkAnnounced(NodeSettings.Machine machine, @Nullable ServerAddress endpoint) {
+        IpFamily family = IpFamily.of(IpAddress.parse(machine.address()));
         boolean fits = endpoint != null
-                && HostAddress.isAddress(endpoint.host())
+                && endpoint.family().equals(Optional.of(family))
                 && !endpoint.host().equals(machine.address())
                 && endpoint.port() == machine.apiPort();
         if (!fits) {
-            throw new IllegalArgumentException("--announce-endpoint needs --control-plane-endpoint with an IPv4 address"
-                    + " of the nodes' own network that no machine has, and the port " + machine.apiPort() + ", not "
-                    + (endpoint == null ? "none" : endpoint));
+            throw new IllegalArgumentException("--announce-endpoint needs --control-plane-endpoint with an "
+                    + family.apiName() + " address of the nodes' own network that no machine has, and the port "
+                    + machine.apiPort() + ", not " + (endpoint == null ? "none" : endpoint));
         }
     }
 

@@ -13,7 +13,6 @@ import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,8 +76,7 @@ public final class NodeJoiner {
                 client.ask(new JoinRequest(machine.name(), machine.roles(), List.of(machine.address()), request.pem()));
         Identity identity = identity(admitted, request);
         NodeCredentials admission = admitted.admission();
-        MachineNetwork.require(
-                admission.network().podCidr(), admission.network().serviceCidr(), machine.address());
+        machine.require(admission.network().podCidr(), admission.network().serviceCidr());
         NodeDirectories layout = machine.layout();
         DurableFiles.createDirectories(layout.pki());
         DurableFiles.write(

@@ -4,13 +4,20 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.server.settings.SettingsCheck;
 import dev.troupe.server.settings.SettingsTrial;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
+import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A node's configuration.
@@ -78,6 +86,24 @@ public record NodeSettings(
             }
         }
 
+        /** Refuses a cluster's ranges that do not suit this machine. */
+        void require(String pods, String services) {
+            MachineNetwork.require(pods, services, address);
+            IpNetwork first = IpRanges.parse(services).primary();
+            boolean reached = Stream.concat(
+                            config().getStringList("troupe.node.addresses").stream(),
+                            HostAddress.beside(address).stream())
+                    .flatMap(own -> IpAddress.read(own).stream())
+                    .anyMatch(own -> IpFamily.of(own) == IpFamily.of(first)
+                            || own.toInetAddress().isLoopbackAddress());
+            if (control() && !reached) {
+                throw new IllegalArgumentException(
+                        "with " + first + " as the first range of Services, pods reach the API by "
+                                + IpFamily.of(first).apiName() + ", but the network device of " + address
+                                + " has no such address");
+            }
+        }
+
         /** Its settings and the defaults, without those that depend on the cluster. */
         public Config config() {
             return ConfigFactory.parseString(
@@ -120,7 +146,7 @@ public record NodeSettings(
                     "troupe.persistence.embedded.directory",
                     layout.data().resolve("database").toString());
             settings.put("troupe.persistence.embedded.binaries", NodeDirectories.DATABASE_PROGRAMS.toString());
-            settings.put("pekko.remote.artery.canonical.hostname", address);
+            settings.put("pekko.remote.artery.canonical.hostname", Authority.bracketed(address));
             return settings;
         }
     }

@@ -2,10 +2,8 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
-import dev.troupe.api.IpRanges;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.file.FileTrees;
-import dev.troupe.host.network.HostFamilies;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.pki.CertificateAuthority;
@@ -237,8 +235,7 @@ public final class LocalCluster {
         String id = directory.id();
         String subnet = Subnets.choose(id);
         spec.network().check(subnet, spec.nodes());
-        HostFamilies.THIS.require(IpRanges.parse(spec.network().podCidr()));
-        HostFamilies.THIS.require(IpRanges.parse(spec.network().serviceCidr()));
+
         directory.create(directory.root());
         List<NodeState> nodes = new ArrayList<>();
         for (int number = 1; number <= spec.nodes(); number++) {

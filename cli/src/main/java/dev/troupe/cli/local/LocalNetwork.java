@@ -1,11 +1,15 @@
 package dev.troupe.cli.local;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.troupe.api.Failures;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
+import dev.troupe.vxlan.adapter.HostFamilies;
 import dev.troupe.vxlan.plan.NetworkRanges;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
@@ -52,14 +56,21 @@ public record LocalNetwork(
     /**
      * Refuses invalid networks.
      *
-     * @param underlay the network of the nodes, in CIDR notation
+     * @param underlay the IPv4 network of the nodes, in CIDR notation
      * @throws IllegalArgumentException with the reason
      */
     void check(String underlay, int nodes) {
         VtepChoice.parse(vtep);
         ClusterNetwork ranges = ranges().checked();
         ClusterCidr range = Collections.min(ranges.podRanges(), Comparator.comparingInt(ClusterCidr::nodes));
-        new NetworkRanges(ranges.pods(), ranges.services(), Optional.of(IpNetwork.parse(underlay))).check();
+        for (IpNetwork subnet : Underlay.of(underlay, this).subnets()) {
+            new NetworkRanges(ranges.pods(), ranges.services(), Optional.of(subnet)).check();
+            try {
+                new HostFamilies().require(IpFamily.of(subnet));
+            } catch (IOException e) {
+                throw new IllegalArgumentException(Failures.text(e), e);
+            }
+        }
         if (range.nodes() <= nodes) {
             throw new IllegalArgumentException(
                     "the pod network " + range + " has no subnet for the last of " + nodes + " nodes: it has "

@@ -2,6 +2,9 @@ package dev.troupe.cli.local;
 
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.Authority;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpRanges;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.node.adapter.NodeCgroup;
@@ -88,7 +91,7 @@ final class NodeConfiguration {
         settings.put("troupe.network.vtep", cluster.network().vtep());
         settings.put("troupe.services.loopback-dns", false);
         settings.put("troupe.node.name", node.name());
-        settings.put("troupe.node.addresses", List.of(node.address()));
+        settings.put("troupe.node.addresses", reportedAddresses());
         settings.put("troupe.node.roles", node.worker() ? List.of() : List.of("control-plane"));
         settings.put("troupe.node.state-directory", directory.pods(node.name()).toString());
         settings.put("troupe.node.log-directory", data.resolve("logs").toString());
@@ -107,7 +110,7 @@ final class NodeConfiguration {
             settings.put(
                     "troupe.worker.servers",
                     cluster.controlNodes().stream()
-                            .map(control -> control.address() + ':' + LocalCluster.API_PORT)
+                            .map(control -> Authority.of(control.address(), LocalCluster.API_PORT))
                             .toList());
         } else {
             settings.putAll(controlSettings(data));
@@ -118,12 +121,19 @@ final class NodeConfiguration {
         return settings;
     }
 
+    /** With IPv6 alone, the IPv4 address is only for pulling images. */
+    private List<String> reportedAddresses() {
+        List<IpFamily> families =
+                IpRanges.parse(cluster.network().serviceCidr()).families();
+        return families.size() > 1 ? cluster.underlay().addresses(node.number()) : List.of(node.address());
+    }
+
     /** The settings for nodes that host shards and serve the API. */
     private Map<String, Object> controlSettings(Path data) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("troupe.machine.pki", directory.pki().toString());
         settings.put("troupe.api.port", LocalCluster.API_PORT);
-        settings.put("pekko.remote.artery.canonical.hostname", node.address());
+        settings.put("pekko.remote.artery.canonical.hostname", Authority.bracketed(node.address()));
         if (database == null) {
             settings.put("troupe.persistence.database", cluster.database());
         } else {
@@ -138,7 +148,7 @@ final class NodeConfiguration {
                     "troupe.persistence.replication.join",
                     cluster.controlNodes().stream()
                             .filter(other -> node.number() > 1 && !other.equals(node))
-                            .map(other -> other.address() + ':' + ReplicationSettings.USUAL_PORT)
+                            .map(other -> Authority.of(other.address(), ReplicationSettings.USUAL_PORT))
                             .toList());
         }
         if (cluster.nodes().size() > 1) {

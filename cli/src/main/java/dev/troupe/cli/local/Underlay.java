@@ -25,9 +25,7 @@ record Underlay(List<IpNetwork> subnets) {
         if (families.getFirst() == IpFamily.V6) {
             return new Underlay(List.of(v6, v4));
         }
-        boolean both = families.size() > 1
-                || IpRanges.parse(network.podCidr()).of(IpFamily.V6).isPresent();
-        return new Underlay(both ? List.of(v4, v6) : List.of(v4));
+        return new Underlay(families.size() > 1 ? List.of(v4, v6) : List.of(v4));
     }
 
     /** The network that the nodes use between them. */

@@ -55,6 +55,22 @@ class LocalNetworkTest {
     }
 
     @Test
+    void nodesUseTheFamilyOfTheFirstRangeOfServices() {
+        String v4 = "10.213.9.12";
+        String v6 = "fd74:726f:7570:d509::c";
+
+        assertThat(addresses("10.17.0.0/16", "10.96.0.0/12")).containsExactly(v4);
+        assertThat(addresses("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/108"))
+                .containsExactly(v4, v6);
+        assertThat(addresses("fd17::/56", "fd96::/108")).containsExactly(v6, v4);
+    }
+
+    private static List<String> addresses(String pods, String services) {
+        return Underlay.of("10.213.9.0/24", new LocalNetwork(pods, 24, services, "auto"))
+                .addresses(2);
+    }
+
+    @Test
     void aClusterOfAnEarlierVersionHasTheUsualNetwork() throws IOException {
         Path file = Files.writeString(folder.resolve("cluster.json"), """
             {"id":"abcdef","subnet":"10.213.9.0/24","isolated":true,"runtime":"simulated","database":"embedded",

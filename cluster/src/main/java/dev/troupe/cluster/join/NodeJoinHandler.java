@@ -2,13 +2,16 @@ package dev.troupe.cluster.join;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.host.network.HostAddress;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pem;
@@ -89,13 +92,14 @@ public final class NodeJoinHandler implements NodeJoinService {
         api.addAll(parts.apiNames());
         this.reserved = new ReservedNames(
                 api,
-                network.current().services().primary(),
+                () -> network.current().services(),
                 InetAddress.ofLiteral(parts.address()).isLoopbackAddress());
     }
 
     @Override
     public NodeCredentials admit(JoinRequest request, UserInfo caller) {
         checkForm(request);
+        checkFamily(request);
         checkRole(request, caller);
         if (parts.feed().find(CaRotationKeys.CONFIG_MAP).isPresent()) {
             throw refused(
@@ -185,16 +189,27 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
         for (String address : request.addresses()) {
             if (!isAddress(address)) {
-                throw ApiException.badRequest("not an IPv4 address at which others can reach a node: " + address);
+                throw ApiException.badRequest("not an IP address at which others can reach a node: " + address);
             }
         }
     }
 
+    /** Only in the canonical notation, because addresses are compared as text. */
     private static boolean isAddress(String text) {
-        return IpAddress.readV4(text)
-                .map(IpAddress::toInetAddress)
-                .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
+        return IpAddress.read(text)
+                .filter(address -> address.toString().equals(text) && HostAddress.isUsable(address))
                 .isPresent();
+    }
+
+    /** The pod network's tunnels need one family at both ends. */
+    private void checkFamily(JoinRequest request) {
+        IpFamily family = IpFamily.of(IpAddress.parse(parts.address()));
+        for (String address : request.addresses()) {
+            if (IpFamily.of(IpAddress.parse(address)) != family) {
+                throw ApiException.badRequest("the nodes of this cluster reach each other by " + family.apiName()
+                        + ", and not at " + address + "; choose another address with --apiserver-advertise-address");
+            }
+        }
     }
 
     /** A control node gets the CA's key, so a token for workers is not enough. */
@@ -256,7 +271,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         for (StoredObject node :
                 parts.feed().list(FeedFilter.of(Resources.NODES)).objects()) {
             if (!node.key().equals(key)) {
-                addresses(node).forEach(taken::add);
+                addresses(node).stream().map(Authority::canonical).forEach(taken::add);
             }
         }
         for (String address : request.addresses()) {

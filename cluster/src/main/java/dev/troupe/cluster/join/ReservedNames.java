@@ -2,11 +2,14 @@ package dev.troupe.cluster.join;
 
 import dev.troupe.api.Authority;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -14,10 +17,10 @@ import java.util.stream.Collectors;
  * Service.
  *
  * @param api the names in the API's own certificate
- * @param services the range of cluster IPs
+ * @param services the ranges of cluster IPs now
  * @param onLoopback whether the control nodes have loopback addresses, as when all nodes are on one machine
  */
-record ReservedNames(Set<String> api, IpNetwork services, boolean onLoopback) {
+record ReservedNames(Set<String> api, Supplier<IpRanges> services, boolean onLoopback) {
     /** The API's names in every cluster, and every machine's names for itself; with all names below them. */
     private static final List<String> ROOTS = List.of("kubernetes", "localhost");
 
@@ -43,8 +46,9 @@ record ReservedNames(Set<String> api, IpNetwork services, boolean onLoopback) {
     }
 
     private Optional<String> ofAddress(String address, IpAddress literal) {
-        if (services.contains(literal)) {
-            return Optional.of("the address " + address + " is in the range of Services, " + services);
+        Optional<IpNetwork> range = services.get().of(IpFamily.of(literal)).filter(each -> each.contains(literal));
+        if (range.isPresent()) {
+            return Optional.of("the address " + address + " is in the range of Services, " + range.get());
         }
         if (!onLoopback && literal.toInetAddress().isLoopbackAddress()) {
             return Optional.of("other nodes cannot reach the loopback address " + address);

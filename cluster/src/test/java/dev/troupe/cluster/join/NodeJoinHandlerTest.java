@@ -51,6 +51,10 @@ class NodeJoinHandlerTest {
     private final NodeJoinHandler nodes = nodes("10.17.0.0/16", URL);
 
     private NodeJoinHandler nodes(String podCidr, String database) {
+        return nodes(podCidr, database, "192.0.2.1");
+    }
+
+    private NodeJoinHandler nodes(String podCidr, String database, String address) {
         ClusterNetwork network =
                 ClusterNetwork.of(podCidr, podCidr.contains(",") ? "10.96.0.0/12,fd96::/108" : "10.96.0.0/12");
         ClusterCidr range = network.podRanges().getFirst();
@@ -66,7 +70,7 @@ class NodeJoinHandlerTest {
                 ClusterNetworkSource.fixed(network),
                 new NodeJoinHandler.Parts(
                         "k01",
-                        "192.0.2.1",
+                        address,
                         range.subnet(1).toString(),
                         () -> database.equals("embedded")
                                 ? NodeCredentials.Control.replicated("KEY", List.of("192.0.2.1:25521"))
@@ -120,6 +124,10 @@ class NodeJoinHandlerTest {
                 .containsExactly("192.0.2.7");
     }
 
+    private static NodeCredentials join(NodeJoinHandler handler, String address) {
+        return handler.admit(request("k02", address, "worker"), WORKER_TOKEN);
+    }
+
     private static Identity worker(String name, CertificateAuthority signer) {
         KeyPair keys = SigningRequest.create(name).keys();
         return new Identity(
@@ -145,6 +153,21 @@ class NodeJoinHandlerTest {
         assertThat(both.mayHavePods("k02", IpNetwork.parse("fd17::/64"))).isFalse();
         assertThatThrownBy(() -> both.admit(request("k03", "192.0.2.3", "worker"), WORKER_TOKEN))
                 .hasMessageContaining("all 2 are in use");
+    }
+
+    @Test
+    void nodesWithIpv6AddressesAdmitOnlyOthersWithAFreeOne() {
+        NodeJoinHandler v6 = nodes("10.17.0.0/16,fd17::/56", URL, "2001:db8::1");
+        node("k03", "2001:db8:0:0:0:0:0:3", "True");
+
+        assertRefused(() -> join(v6, "192.0.2.2"), 400, "reach each other by IPv6");
+        assertRefused(() -> join(v6, "2001:db8:0::1"), 400, "not an IP address at which");
+        assertRefused(() -> join(v6, "fe80::2"), 400, "not an IP address at which");
+        assertRefused(() -> join(v6, "2001:db8::3"), 409, "belongs to another node");
+        assertRefused(() -> join(v6, "fd96::a"), 403, "in the range of Services");
+        assertThat(NodeIdentity.addresses(
+                        Pem.parseCertificate(join(v6, "2001:db8::2").certificate())))
+                .containsExactly("2001:db8::2");
     }
 
     @Test

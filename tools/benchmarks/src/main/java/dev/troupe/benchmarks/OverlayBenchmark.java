@@ -41,10 +41,10 @@ final class OverlayBenchmark implements Callable<Integer> {
         try (BenchCluster cluster = BenchCluster.openWith(2, "kernel");
                 HandMadeOverlay byHand = HandMadeOverlay.create()) {
             cluster.loadImage();
-            List<String> addresses = pods(cluster);
+            List<List<String>> addresses = pods(cluster);
             try (Iperf ours = Iperf.serve(
                             cluster.podNamespace(cluster.nodeNames().get(1)),
-                            addresses.get(1),
+                            addresses.get(1).getFirst(),
                             cluster.podNamespace(cluster.nodeNames().getFirst()));
                     Iperf peer = Iperf.serve(byHand.podNamespace(2), byHand.podAddress(2), byHand.podNamespace(1))) {
                 List<PairedMeasurement> kernel = new ArrayList<>();
@@ -63,17 +63,17 @@ final class OverlayBenchmark implements Callable<Integer> {
     }
 
     /** Creates one on each node; returns their addresses when they run. */
-    private static List<String> pods(BenchCluster cluster) throws Exception {
+    static List<List<String>> pods(BenchCluster cluster) throws Exception {
         ApiClient client = cluster.client();
         client.ensure("/api/v1/namespaces", Objects.namespace());
-        List<String> addresses = new ArrayList<>();
+        List<List<String>> addresses = new ArrayList<>();
         try (Watch running = Watch.open(client, Objects.PODS, (name, line) -> line.contains("\"phase\":\"Running\""))) {
             for (String node : cluster.nodeNames()) {
                 client.create(Objects.PODS, Objects.podOn(node, "on-" + node, BenchCluster.IMAGE));
                 running.await("on-" + node, TIMEOUT_MILLIS);
                 addresses.add(Json.read(client.get(Objects.PODS + "/on-" + node))
-                        .at("/status/podIP")
-                        .asText());
+                        .at("/status/podIPs")
+                        .findValuesAsText("ip"));
             }
         }
         return addresses;

@@ -43,11 +43,6 @@ public final class HostAddress {
         }
     }
 
-    /** Whether this is an IP address, not a name. */
-    public static boolean isAddress(String host) {
-        return IpAddress.read(host).isPresent();
-    }
-
     /** Whether a node can have this address. A link-local IPv6 address is useless without the name of a device. */
     public static boolean isUsable(IpAddress address) {
         InetAddress inet = address.toInetAddress();

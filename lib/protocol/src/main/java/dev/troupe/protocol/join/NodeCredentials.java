@@ -2,6 +2,7 @@ package dev.troupe.protocol.join;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
@@ -90,7 +91,7 @@ public record NodeCredentials(
 
         /** The address that control nodes announce; empty if they announce none. */
         public String announcedAddress() {
-            return announced ? endpoint.substring(0, endpoint.lastIndexOf(':')) : "";
+            return announced ? Authority.host(endpoint) : "";
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.cluster;
 
+import dev.troupe.api.Authority;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.cli.client.Credentials;
@@ -15,7 +16,6 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.history.JournalMembers;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -44,6 +44,7 @@ public final class BenchCluster implements AutoCloseable {
     private final boolean ours;
     private final int nodes;
     private String runtime = "containerd";
+    private LocalNetwork network = LocalNetwork.USUAL;
 
     private BenchCluster(ClusterDirectory directory, boolean ours, int nodes) {
         this.directory = directory;
@@ -72,9 +73,15 @@ public final class BenchCluster implements AutoCloseable {
      * @param vtep what forwards frames between nodes: {@code kernel}, {@code user} or {@code auto}
      */
     public static BenchCluster openWith(int nodes, String vtep) throws IOException {
+        return openWith(nodes, LocalNetwork.USUAL.by(vtep));
+    }
+
+    /** Creates a cluster with these ranges. */
+    public static BenchCluster openWith(int nodes, LocalNetwork network) throws IOException {
         BenchCluster made = new BenchCluster(freshDirectory(), true, nodes);
+        made.network = network;
         System.err.println("bench: starting an isolated cluster in " + made.directory.root());
-        made.upWith(vtep);
+        made.upWith(network.vtep());
         return made;
     }
 
@@ -94,7 +101,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** As {@link #up()}; the started nodes use this VTEP. */
     public void upWith(String vtep) {
-        cluster.up(new LocalCluster.Spec(nodes, "embedded", runtime, true).by(vtep));
+        cluster.up(new LocalCluster.Spec(nodes, nodes, "embedded", runtime, true, network.by(vtep)));
     }
 
     /**
@@ -207,8 +214,8 @@ public final class BenchCluster implements AutoCloseable {
                 .findFirst()
                 .orElseThrow()
                 .address();
-        return new ApiClient(Credentials.read(directory.kubeconfig())
-                .at(URI.create("https://" + address + ":" + LocalCluster.API_PORT)));
+        return new ApiClient(
+                Credentials.read(directory.kubeconfig()).at(Authority.https(address, LocalCluster.API_PORT)));
     }
 
     /** The current processes of the node. */

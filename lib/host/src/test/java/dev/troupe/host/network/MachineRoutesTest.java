@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.api.IpAddress;
-import dev.troupe.api.IpRanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HostFamiliesTest {
+class MachineRoutesTest {
     private static final String HEAD =
             "Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT\n";
     private static final String V4_LINK = "docker0\t000011AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0\n";
@@ -38,21 +37,7 @@ class HostFamiliesTest {
     private boolean hasOnlyIpv6(String v4, String v6) throws IOException {
         write("net/route", HEAD + v4);
         write("net/ipv6_route", V6_ALWAYS + v6);
-        return new HostFamilies(proc).hasOnlyIpv6();
-    }
-
-    @Test
-    void namesWhyIpv6IsMissing() throws IOException {
-        HostFamilies host = new HostFamilies(proc);
-        IpRanges both = IpRanges.parse("10.17.0.0/16,fd17::/56");
-
-        host.require(IpRanges.parse("10.17.0.0/16"));
-        assertThatThrownBy(() -> host.require(both)).hasMessageContainingAll("fd17::/56", "ipv6.disable=1");
-        write("sys/net/ipv6/conf/all/disable_ipv6", "0\n");
-        write("sys/net/ipv6/conf/default/disable_ipv6", "1\n");
-        assertThatThrownBy(() -> host.require(both)).hasMessageEndingWith("net.ipv6.conf.default.disable_ipv6=0");
-        write("sys/net/ipv6/conf/default/disable_ipv6", "0\n");
-        host.require(both);
+        return new MachineRoutes(proc).hasOnlyIpv6();
     }
 
     @Test
@@ -60,7 +45,7 @@ class HostFamiliesTest {
         String link = route("fd00", "40", "eth0");
         String outside = route("0000", "00", "eth0");
 
-        assertThat(new HostFamilies(proc).hasOnlyIpv6()).as("not Linux").isFalse();
+        assertThat(new MachineRoutes(proc).hasOnlyIpv6()).as("not Linux").isFalse();
         assertThat(hasOnlyIpv6("", "")).as("no network").isFalse();
         assertThat(hasOnlyIpv6("", link)).isTrue();
         assertThat(hasOnlyIpv6(V4_LINK, link)).isFalse();
