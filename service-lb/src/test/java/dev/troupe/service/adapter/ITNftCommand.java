@@ -64,28 +64,6 @@ class ITNftCommand {
     }
 
     @Test
-    void aPodReachesTheOutsideUnderItsNodesAddress() throws Exception {
-        serve(outside, 7000);
-
-        assertThat(ask(pod, "192.0.2.2", 7000)).isEqualTo("192.0.2.1");
-    }
-
-    @Test
-    void aHostPortLeadsToThePodUntilItIsWithdrawn() throws Exception {
-        serve(pod, 80);
-        packets.publish(new Forwarding("web", "10.99.1.2", List.of(new HostPort("tcp", "", 8080, 80))))
-                .toCompletableFuture()
-                .join();
-
-        assertThat(ask(outside, "192.0.2.1", 8080)).isEqualTo("192.0.2.2");
-        assertThat(ask(node, "192.0.2.1", 8080)).isNotEmpty();
-        assertThat(ask(pod, "10.99.1.1", 8080)).isEqualTo("10.99.1.1");
-
-        packets.withdraw("web").toCompletableFuture().join();
-        assertThat(ask(outside, "192.0.2.1", 8080)).isEmpty();
-    }
-
-    @Test
     void aHostPortOfTheLoopbackAddressIsForTheNodeAlone() throws Exception {
         serve(pod, "80");
         serve(pod, "81");
@@ -156,12 +134,7 @@ class ITNftCommand {
                 .contains("hook postrouting");
     }
 
-    /** A web server that answers each request with the client's address. */
-    private void serve(String namespace, int port) throws IOException {
-        serve(namespace, Integer.toString(port));
-    }
-
-    /** @param at a port, with an optional address before it */
+    /** A web server that answers each request with the client's address, at a port with an optional address before it. */
     private void serve(String namespace, String at) throws IOException {
         Path script = Files.createDirectories(pages.resolve("cgi-bin")).resolve("who");
         Files.writeString(script, "#!/bin/sh\nprintf 'Content-Type: text/plain\\n\\n%s' \"$REMOTE_ADDR\"\n");

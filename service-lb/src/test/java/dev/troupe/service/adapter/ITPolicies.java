@@ -1,25 +1,34 @@
 package dev.troupe.service.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.service.Addressing;
+import dev.troupe.service.Namespaces;
+import dev.troupe.service.plan.NftFamily;
 import dev.troupe.service.policy.plan.PolicyPlan;
 import dev.troupe.service.policy.plan.PolicyPod;
 import dev.troupe.service.policy.plan.Sketch;
-import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Real connections under policies, between namespaces that represent two nodes and their pods: over the bridge of one
@@ -33,242 +42,214 @@ class ITPolicies {
     private static final String FAR = "10.213.2.2";
     /** As with Services: packets for an unused address go to a pod, and replies return the same way. */
     private static final String BALANCE = """
-        table ip balance {
+        table $ip balance {
           chain prerouting {
             type nat hook prerouting priority dstnat;
-            ip daddr %1$s tcp dport 80 dnat to %2$s:8080
+            $ip daddr %1$s tcp dport 8080 dnat to %2$s
           }
           chain postrouting {
             type nat hook postrouting priority srcnat;
-            ct status dnat ip saddr %3$s.0/24 ip daddr %3$s.0/24 masquerade
+            ct status dnat $ip saddr %3$s.0/24 $ip daddr %3$s.0/24 masquerade
           }
         }
         """;
 
-    private static final int TIMEOUT_SECONDS = 20;
-    /** Long enough for allowed connections, as the test checks before and after. */
-    private static final int REFUSAL_SECONDS = 2;
+    /** Many times as long as allowed connections need. */
+    private static final Duration DROPPED = Duration.ofMillis(200);
 
-    private final String suffix = Long.toString(ProcessHandle.current().pid());
-    private final Node here = new Node("pol-h-" + suffix, "10.213.0.1", "10.213.1");
-    private final Node there = new Node("pol-t-" + suffix, "10.213.0.2", "10.213.2");
+    private final Namespaces network = new Namespaces(IpFamily.values());
     private final Map<String, String> namespaces = new LinkedHashMap<>();
-    private final List<Process> servers = new ArrayList<>();
-
-    @TempDir
-    private Path directory;
+    private Addressing at = new Addressing(IpFamily.V4);
+    private Node here;
+    private Node there;
 
     /** A node's namespace, and its plan. */
-    private static final class Node {
-        private final String namespace;
-        private final String underlay;
-        private final String subnet;
-        private final PolicyPlan plan = new PolicyPlan("pods0", DNS);
-        private final NftCommand rules;
-
-        Node(String namespace, String underlay, String subnet) {
-            this.namespace = namespace;
-            this.underlay = underlay;
-            this.subnet = subnet;
-            this.rules = new NftCommand(List.of("ip", "netns", "exec", namespace));
-        }
-
-        void sync() throws IOException {
-            String script = plan.table().take();
+    private record Node(String namespace, String subnet, PolicyPlan plan) {
+        void apply(String script) throws IOException {
             if (!script.isEmpty()) {
-                rules.apply(script);
+                new NftCommand(List.of("ip", "netns", "exec", namespace)).apply(script);
             }
         }
     }
 
-    @BeforeEach
-    void connect() throws Exception {
-        for (Node node : List.of(here, there)) {
-            HostProgram.run("ip", "netns", "add", node.namespace);
-            HostProgram.run("ip", "-n", node.namespace, "link", "set", "lo", "up");
-            HostProgram.run("ip", "-n", node.namespace, "link", "add", "pods0", "type", "bridge");
-            HostProgram.run("ip", "-n", node.namespace, "addr", "add", node.subnet + ".1/24", "dev", "pods0");
-            HostProgram.run("ip", "-n", node.namespace, "link", "set", "pods0", "up");
-            inside(node.namespace, "sysctl", "-qw", "net.ipv4.ip_forward=1");
-            inside(node.namespace, "sysctl", "-qw", "net.bridge.bridge-nf-call-iptables=1");
-            inside(node.namespace, "sysctl", "-qw", "net.bridge.bridge-nf-call-ip6tables=1");
-        }
-        HostProgram.run(
-                "ip",
-                "-n",
-                here.namespace,
-                "link",
-                "add",
-                "up0",
-                "type",
-                "veth",
-                "peer",
-                "name",
-                "up0",
-                "netns",
-                there.namespace);
-        underlay(here, there);
-        underlay(there, here);
-        pod(here, "db", DB);
-        pod(here, "web", WEB);
-        pod(there, "far", FAR);
-        for (Node node : List.of(here, there)) {
-            node.rules.apply(BALANCE.formatted(SERVICE, DB, node.subnet));
-        }
-        namespaces.values().forEach(namespace -> serve(namespace, "8080", "8081"));
-        HostProgram.run("ip", "-n", here.namespace, "addr", "add", DNS + "/32", "dev", "lo");
-        serve(here.namespace, DNS + ":53");
+    /** The links carry both families; the family is that of DNS and of the connections that the test makes. */
+    private void connect(IpFamily family) throws IOException {
+        at = new Addressing(family);
+        new BridgeNetfilter().show();
+        here = node("pol-h", "10.213.1");
+        there = node("pol-t", "10.213.2");
+        network.link(here.namespace, "10.213.0.1", there.namespace, "10.213.0.2");
+        network.ip(here.namespace, "route add 10.213.2.0/24 via 10.213.0.2", "addr add " + DNS + "/32 dev lo");
+        network.ip(there.namespace, "route add 10.213.1.0/24 via 10.213.0.1");
+        network.serve(here.namespace, 53);
+        namespaces.put(DB, network.addPod("pol-db", here.namespace, DB));
+        namespaces.put(WEB, network.addPod("pol-web", here.namespace, WEB));
+        namespaces.put(FAR, network.addPod("pol-far", there.namespace, FAR));
         for (String namespace : namespaces.values()) {
-            await().until(() -> inside(namespace, "busybox", "netstat", "-tln").contains(":8080"));
+            network.serve(namespace, 8080);
+            network.serve(namespace, 8081);
         }
     }
 
-    private static void underlay(Node node, Node other) {
-        HostProgram.run("ip", "-n", node.namespace, "addr", "add", node.underlay + "/24", "dev", "up0");
-        HostProgram.run("ip", "-n", node.namespace, "link", "set", "up0", "up");
-        HostProgram.run("ip", "-n", node.namespace, "route", "add", other.subnet + ".0/24", "via", other.underlay);
-    }
-
-    private void pod(Node node, String name, String address) {
-        String namespace = "pol-" + name + "-" + suffix;
-        namespaces.put(address, namespace);
-        HostProgram.run("ip", "netns", "add", namespace);
-        HostProgram.run("ip", "-n", namespace, "link", "set", "lo", "up");
-        HostProgram.run(
-                "ip",
-                "-n",
-                namespace,
-                "link",
-                "add",
-                "eth0",
-                "type",
-                "veth",
-                "peer",
-                "name",
-                name,
-                "netns",
-                node.namespace);
-        HostProgram.run("ip", "-n", node.namespace, "link", "set", name, "master", "pods0", "up");
-        inside(node.namespace, "bridge", "link", "set", "dev", name, "hairpin", "on");
-        HostProgram.run("ip", "-n", namespace, "addr", "add", address + "/24", "dev", "eth0");
-        HostProgram.run("ip", "-n", namespace, "link", "set", "eth0", "up");
-        HostProgram.run("ip", "-n", namespace, "route", "add", "default", "via", node.subnet + ".1");
-    }
-
-    private void serve(String namespace, String... ports) {
-        try {
-            Path page = directory.resolve("index.html");
-            Files.writeString(page, "hello\n");
-            for (String port : ports) {
-                servers.add(new ProcessBuilder(
-                                "ip",
-                                "netns",
-                                "exec",
-                                namespace,
-                                "busybox",
-                                "httpd",
-                                "-f",
-                                "-p",
-                                port,
-                                "-h",
-                                directory.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start());
-            }
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
+    private Node node(String name, String subnet) throws IOException {
+        Node node = new Node(network.addNode(name, subnet + ".1"), subnet, new PolicyPlan("pods0", at.text(DNS)));
+        for (String tables : List.of("iptables", "ip6tables")) {
+            Namespaces.run(node.namespace, "sysctl", "-qw", "net.bridge.bridge-nf-call-" + tables + "=1");
         }
+        node.apply(at.text(NftFamily.of(at.family()).fill(BALANCE, SERVICE, DB, subnet)));
+        return node;
     }
 
     @AfterEach
-    void takeAway() {
-        servers.forEach(Process::destroyForcibly);
-        namespaces.values().forEach(namespace -> HostProgram.run("ip", "netns", "delete", namespace));
-        HostProgram.run("ip", "netns", "delete", here.namespace);
-        HostProgram.run("ip", "netns", "delete", there.namespace);
+    void takeAway() throws IOException {
+        network.close();
     }
 
     /** Every node receives all pods and policies, as from the feed. */
     private void tell(BiConsumer<Node, PolicyPlan> change) throws IOException {
         for (Node node : List.of(here, there)) {
             change.accept(node, node.plan);
-            node.sync();
+            node.apply(node.plan.table().take());
         }
     }
 
     private void policy(String name, String spec) throws IOException {
-        tell((node, plan) -> plan.policy(Sketch.policy("default", name, spec)));
+        tell((node, plan) -> plan.policy(Sketch.policy("default", name, at.text(spec))));
     }
 
     private void label(String name, String address, String labels) throws IOException {
-        tell((node, plan) -> {
-            PolicyPod pod = Sketch.pod("default", name, address, labels, "ports: [{name: http, containerPort: 8081}]");
-            plan.pod(new PolicyPod(
-                    pod.key(), pod.labels(), pod.addresses(), address.startsWith(node.subnet + "."), pod.ports()));
-        });
+        label(name, address, labels, at.family());
+    }
+
+    private void label(String name, String address, String labels, IpFamily... families) throws IOException {
+        PolicyPod pod = Sketch.pod("default", name, address, labels, "ports: [{name: http, containerPort: 8081}]");
+        List<IpAddress> addresses = Stream.of(families)
+                .map(family -> new Addressing(family).address(address))
+                .toList();
+        tell((node, plan) -> plan.pod(
+                new PolicyPod(pod.key(), pod.labels(), addresses, address.startsWith(node.subnet + "."), pod.ports())));
     }
 
     private String namespace(String address) {
         return Objects.requireNonNull(namespaces.get(address), address);
     }
 
-    /** The link-local address that the kernel assigns to an interface, as neighbours write it. */
-    private String linkAddress(String pod) {
-        return HostProgram.run("ip", "-n", namespace(pod), "-6", "-o", "addr", "show", "dev", "eth0", "scope", "link")
-                        .replaceAll("(?s).*inet6 ([0-9a-f:]+)/.*", "$1")
-                + "%eth0";
+    /** The link-local address that the kernel has assigned to a pod, as a neighbour uses it. */
+    private InetAddress linkAddress(String pod, String neighbour) throws IOException {
+        String listed =
+                Namespaces.run(namespace(pod), "ip", "-6", "-o", "addr", "show", "dev", "eth0", "scope", "link");
+        return onLink(listed.replaceAll("(?s).*inet6 ([0-9a-f:]+)/.*", "$1"), neighbour);
+    }
+
+    private InetAddress onLink(String address, String pod) throws IOException {
+        String index = Namespaces.run(namespace(pod), "cat", "/sys/class/net/eth0/ifindex");
+        return Inet6Address.getByAddress(
+                null, InetAddress.ofLiteral(address).getAddress(), Integer.parseInt(index.strip()));
     }
 
     private boolean reaches(String from, String to, int port) {
-        return connect(namespace(from), to, port, TIMEOUT_SECONDS);
+        return reaches(namespace(from), at.address(to).toInetAddress(), port);
+    }
+
+    private static boolean reaches(String namespace, InetAddress to, int port) {
+        return Namespaces.ask(namespace, to, port, 1, Namespaces.TIMEOUT).keySet().stream()
+                .noneMatch(List.of(Namespaces.SILENT, Namespaces.REFUSED)::contains);
     }
 
     private boolean isKept(String from, String to, int port) {
-        return !connect(namespace(from), to, port, REFUSAL_SECONDS);
+        return isKept(from, at.address(to).toInetAddress(), port);
     }
 
-    private static boolean connect(String namespace, String to, int port, int seconds) {
-        return attempt(
-                        "ip",
-                        "netns",
-                        "exec",
-                        namespace,
-                        "timeout",
-                        Integer.toString(seconds),
-                        "bash",
-                        "-c",
-                        "exec 3<>/dev/tcp/" + to + "/" + port + " && printf 'GET /index.html HTTP/1.0\\r\\n\\r\\n' >&3"
-                                + " && grep -q hello <&3")
-                == 0;
+    private boolean isKept(String from, InetAddress to, int port) {
+        return Namespaces.ask(namespace(from), to, port, 1, DROPPED).containsKey(Namespaces.SILENT);
+    }
+
+    /** Whether one datagram arrives, which needs no answer. */
+    private boolean arrives(String from, InetAddress source, String to, InetAddress destination, Duration timeout)
+            throws IOException {
+        try (DatagramSocket sender = Namespaces.in(namespace(from), () -> new DatagramSocket(0, source));
+                DatagramSocket receiver = Namespaces.in(namespace(to), DatagramSocket::new)) {
+            if (destination.isMulticastAddress()) {
+                NetworkInterface device = Namespaces.in(namespace(to), () -> NetworkInterface.getByName("eth0"));
+                receiver.joinGroup(new InetSocketAddress(destination, 0), device);
+            }
+            receiver.setSoTimeout((int) timeout.toMillis());
+            sender.send(new DatagramPacket(new byte[1], 1, destination, receiver.getLocalPort()));
+            receiver.receive(new DatagramPacket(new byte[1], 1));
+            return true;
+        } catch (SocketTimeoutException dropped) {
+            return false;
+        }
+    }
+
+    /** The ways over the bridge that no policy can name: to an isolated pod, and from it. */
+    private List<Boolean> sideways(Duration timeout) throws IOException {
+        InetAddress web = new Addressing(IpFamily.V6).address(WEB).toInetAddress();
+        return List.of(
+                arrives(WEB, web, DB, linkAddress(DB, WEB), timeout),
+                arrives(WEB, web, DB, onLink("ff02::1", WEB), timeout),
+                arrives(DB, linkAddress(DB, DB), WEB, web, timeout));
     }
 
     @Test
-    void policiesHoldOnTheBridgeBetweenNodesAndBehindServices() throws Exception {
+    void whenPodsGainIpv6AnIsolatedPodIsOpenInNeitherFamily() throws Exception {
+        connect(IpFamily.V4);
+        assertThat(sideways(Namespaces.TIMEOUT)).containsOnly(true);
+        label("db", DB, "{app: db}");
+        policy("deny", "{podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress, Egress]}");
+
+        label("web", WEB, "{app: web}", IpFamily.values());
+        assertThat(sideways(DROPPED)).as("a pod from before, with IPv4 alone").containsOnly(false);
+
+        label("db", DB, "{app: other}", IpFamily.values());
+        label("far", FAR, "{app: far}", IpFamily.values());
+        policy(
+                "deny",
+                "{podSelector: {matchLabels: {app: other}}, ingress: [{from: [{ipBlock: {cidr: '::/0'}}], ports: [{port: 8081}]}]}");
+        assertThat(isKept(WEB, DB, 8081)).as("a block of the other family").isTrue();
+        at = new Addressing(IpFamily.V6);
+        Namespaces.run(namespace(WEB), "ip", "neigh", "flush", "all");
+        Namespaces.run(namespace(DB), "ip", "neigh", "flush", "all");
+        assertThat(reaches(WEB, DB, 8081)).as("after neighbour discovery").isTrue();
+        assertThat(isKept(WEB, DB, 8080)).isTrue();
+        assertThat(isKept(FAR, DB, 8080)).isTrue();
+        assertThat(sideways(DROPPED)).as("a pod with both").containsOnly(false);
+    }
+
+    @ParameterizedTest
+    @EnumSource(IpFamily.class)
+    void policiesHoldOnTheBridgeBetweenNodesAndBehindServices(IpFamily family) throws Exception {
+        connect(family);
         label("db", DB, "{app: db}");
         label("web", WEB, "{app: web}");
         label("far", FAR, "{app: far}");
         assertThat(reaches(WEB, DB, 8080)).as("open, over the bridge").isTrue();
         assertThat(reaches(FAR, DB, 8080)).as("open, between nodes").isTrue();
-        assertThat(reaches(WEB, SERVICE, 80)).as("open, by the Service").isTrue();
+        assertThat(reaches(WEB, SERVICE, 8080)).as("open, by the Service").isTrue();
         assertThat(reaches(DB, DNS, 53)).as("open, to the node's DNS").isTrue();
 
-        String link = linkAddress(DB);
-        await().until(() -> reaches(WEB, link, 8080));
+        InetAddress link = linkAddress(DB, WEB);
+        assertThat(reaches(namespace(WEB), link, 8080)).isTrue();
 
         policy("deny", "{podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress, Egress]}");
         assertThat(isKept(WEB, link, 8080)).as("by the address of the link").isTrue();
         assertThat(isKept(WEB, DB, 8080)).as("over the bridge").isTrue();
         assertThat(isKept(FAR, DB, 8080)).as("between nodes").isTrue();
-        assertThat(isKept(FAR, SERVICE, 80)).as("by the Service").isTrue();
+        assertThat(isKept(FAR, SERVICE, 8080)).as("by the Service").isTrue();
         assertThat(isKept(DB, FAR, 8080)).as("egress").isTrue();
         assertThat(isKept(DB, WEB, 8080)).as("egress over the bridge").isTrue();
-        assertThat(connect(here.namespace, DB, 8080, TIMEOUT_SECONDS))
+        assertThat(reaches(here.namespace, at.address(DB).toInetAddress(), 8080))
                 .as("from its own node")
                 .isTrue();
-        assertThat(reaches(DB, SERVICE, 80)).as("itself through its Service").isTrue();
+        assertThat(reaches(DB, SERVICE, 8080)).as("itself through its Service").isTrue();
         assertThat(reaches(FAR, WEB, 8080)).as("another pod").isTrue();
 
+        allowDns();
+        allowByLabels();
+        allowByBlocks();
+    }
+
+    private void allowDns() throws IOException {
         assertThat(isKept(DB, DNS, 53)).as("DNS at the node").isTrue();
         policy("dns", """
             {podSelector: {matchLabels: {app: db}}, policyTypes: [Egress],
@@ -277,7 +258,9 @@ class ITPolicies {
             """);
         assertThat(reaches(DB, DNS, 53)).as("DNS by the labels of CoreDNS").isTrue();
         tell((node, plan) -> plan.policyGone(Sketch.policyKey("default", "dns")));
+    }
 
+    private void allowByLabels() throws IOException {
         policy("allow", """
             {podSelector: {matchLabels: {app: db}},
              ingress: [{from: [{podSelector: {matchLabels: {may: come}}}], ports: [{port: 8080}]}]}
@@ -287,18 +270,20 @@ class ITPolicies {
         label("far", FAR, "{app: far, may: come}");
         assertThat(reaches(WEB, DB, 8080)).as("over the bridge").isTrue();
         assertThat(reaches(FAR, DB, 8080)).as("between nodes").isTrue();
-        assertThat(reaches(WEB, SERVICE, 80)).as("by the Service").isTrue();
-        assertThat(reaches(FAR, SERVICE, 80))
+        assertThat(reaches(WEB, SERVICE, 8080)).as("by the Service").isTrue();
+        assertThat(reaches(FAR, SERVICE, 8080))
                 .as("by the Service, between nodes")
                 .isTrue();
         assertThat(isKept(FAR, DB, 8081)).as("another port").isTrue();
         assertThat(isKept(WEB, DB, 8081)).as("another port").isTrue();
         label("far", FAR, "{app: far}");
         assertThat(isKept(FAR, DB, 8080)).as("without the label").isTrue();
+    }
 
+    private void allowByBlocks() throws IOException {
         policy("deny", """
             {podSelector: {matchLabels: {app: db}}, policyTypes: [Egress],
-             egress: [{to: [{ipBlock: {cidr: 10.213.0.0/16, except: [10.213.1.0/24]}}]},
+             egress: [{to: [{ipBlock: {cidr: '10.213.0.0/16', except: ['10.213.1.0/24']}}]},
                       {ports: [{port: http}]}]}
             """);
         assertThat(reaches(DB, FAR, 8080)).as("a block").isTrue();
@@ -310,9 +295,9 @@ class ITPolicies {
             {podSelector: {}, policyTypes: [Ingress, Egress],
              ingress: [{ports: [{port: 80}, {port: 79, endPort: 90}, {protocol: UDP, port: 53}, {protocol: SCTP},
                                 {protocol: SCTP, port: 7, endPort: 9}, {protocol: UDP}, {port: none}]},
-                       {from: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: 10.0.0.7/8, except: [10.0.0.0/9]}},
+                       {from: [{ipBlock: {cidr: '0.0.0.0/0'}}, {ipBlock: {cidr: '10.0.0.7/8', except: ['10.0.0.0/9']}},
                                {namespaceSelector: {}, podSelector: {matchLabels: {a: b}}}]}],
-             egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [10.213.2.0/24, 10.0.0.0/16]}}],
+             egress: [{to: [{ipBlock: {cidr: '0.0.0.0/0', except: ['10.213.2.0/24', '10.0.0.0/16']}}],
                        ports: [{protocol: UDP, port: none}]}]}
             """);
         assertThat(isKept(WEB, FAR, 8080)).isTrue();
@@ -322,24 +307,6 @@ class ITPolicies {
             }
         });
         assertThat(reaches(FAR, DB, 8080)).isTrue();
-        assertThat(inside(here.namespace, "nft", "list", "tables")).doesNotContain("troupe_policies");
-    }
-
-    private static String inside(String namespace, String... command) {
-        List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
-        all.addAll(List.of(command));
-        return HostProgram.run(all.toArray(String[]::new));
-    }
-
-    private static int attempt(String... command) {
-        try {
-            return new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        assertThat(Namespaces.run(here.namespace, "nft", "list", "tables")).doesNotContain("troupe_policies");
     }
 }

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.host.network.Nftables;
+import dev.troupe.service.Addressing;
+import dev.troupe.service.Namespaces;
 import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.plan.DnsFailoverScript;
+import dev.troupe.service.plan.NftFamily;
 import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.testkit.HostProgram;
 import dev.troupe.testkit.InNamespace;
@@ -34,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -42,15 +48,18 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Real queries between namespaces that represent three nodes, and a pod of the first. Each node gives another answer. */
+@ParameterizedClass
+@EnumSource(IpFamily.class)
 class ITDnsFailover {
-    private static final IpAddress DNS = IpAddress.parse("10.96.0.10");
-    private static final InetSocketAddress SERVER = new InetSocketAddress(DNS.toInetAddress(), 53);
     private static final int TIMEOUT_MILLIS = 500;
 
     private final String link = "dns-l-" + ProcessHandle.current().pid();
     private final String pod = "dns-p-" + ProcessHandle.current().pid();
-    private final List<Node> nodes = List.of(new Node(1), new Node(2), new Node(3));
-    private final Node first = nodes.getFirst();
+    private final List<Node> nodes;
+    private final Node first;
+    private final Addressing at;
+    private final IpAddress dnsAddress;
+    private final InetSocketAddress nameServer;
     private final List<AutoCloseable> opened = new ArrayList<>();
 
     /** Some resolvers use one socket for ever. */
@@ -58,6 +67,14 @@ class ITDnsFailover {
 
     @TempDir
     private Path directory;
+
+    ITDnsFailover(IpFamily family) {
+        at = new Addressing(family);
+        dnsAddress = at.address("10.96.0.10");
+        nameServer = new InetSocketAddress(dnsAddress.toInetAddress(), 53);
+        nodes = List.of(new Node(1), new Node(2), new Node(3));
+        first = nodes.getFirst();
+    }
 
     private record Jvm(ClusterDns dns, DnsServer server, DnsFailover failover) {}
 
@@ -71,25 +88,26 @@ class ITDnsFailover {
         Node(int number) {
             this.number = number;
             this.namespace = "dns-" + number + "-" + ProcessHandle.current().pid();
-            IpAddress address = IpAddress.parse("10.89." + number + ".0");
+            IpAddress address = at.address("10.89." + number + ".0");
             this.machine = new PeerMachine("node-" + number, address, address);
         }
 
         void connect() {
             ip(namespace, "link add overlay0 type veth peer name n" + number + " netns " + link);
             ip(link, "link set n" + number + " master br0 up");
-            ip(namespace, "addr add " + machine.overlayAddress() + "/16 dev overlay0");
+            ip(namespace, "addr add 10.89." + number + ".0/16 dev overlay0");
             ip(namespace, "link set overlay0 up");
-            ip(namespace, "addr add " + DNS + "/32 dev lo");
+            ip(namespace, "addr add 10.96.0.10/32 dev lo");
         }
 
         void start() throws Exception {
             ClusterDns started = new ClusterDns("cluster.local");
-            DnsFailoverScript script = new DnsFailoverScript(DNS, "overlay0", machine.overlayAddress());
+            DnsFailoverScript script = new DnsFailoverScript(dnsAddress, "overlay0", machine.overlayAddress());
             Nftables rules = new Nftables(List.of("ip", "netns", "exec", namespace), System.err::println);
             DnsServer server = in(
                     namespace,
-                    () -> started.serve(DNS.toInetAddress(), 53, directory.resolve("none"), true, new TakenPorts()));
+                    () -> started.serve(
+                            dnsAddress.toInetAddress(), 53, directory.resolve("none"), true, new TakenPorts()));
             DnsFailover failover = in(
                     namespace,
                     () -> DnsFailover.start(script, rules::apply, () -> !paused && started.isServing(), Runnable::run));
@@ -121,6 +139,7 @@ class ITDnsFailover {
     void connect() throws Exception {
         for (String namespace : namespaces()) {
             HostProgram.run("ip", "netns", "add", namespace);
+            Namespaces.run(namespace, "sysctl", "-qw", "net.ipv6.conf.default.accept_dad=0");
             ip(namespace, "link set lo up");
         }
         ip(link, "link add br0 up type bridge");
@@ -131,7 +150,15 @@ class ITDnsFailover {
         }
         ip(first.namespace, "link add pods0 up type veth peer name eth0 netns " + pod);
         ip(first.namespace, "addr add 10.89.1.129/25 dev pods0");
-        HostProgram.run("ip", "netns", "exec", first.namespace, "sysctl", "-qw", "net.ipv4.ip_forward=1");
+        HostProgram.run(
+                "ip",
+                "netns",
+                "exec",
+                first.namespace,
+                "sysctl",
+                "-qw",
+                "net.ipv4.ip_forward=1",
+                "net.ipv6.conf.all.forwarding=1");
         ip(pod, "addr add 10.89.1.130/25 dev eth0");
         ip(pod, "link set eth0 up");
         ip(pod, "route add default via 10.89.1.129");
@@ -163,12 +190,18 @@ class ITDnsFailover {
     void aJvmThatStopsHandsOverAtOnce() {
         first.jvm().failover().close();
 
-        assertThat(serving()).doesNotContain(DNS.toString());
+        assertThat(serving()).doesNotContain(dnsAddress.toString());
         awaitAnswersOf(2);
     }
 
     private String serving() {
-        return HostProgram.run("ip", "netns", "exec", first.namespace, "nft", "list set ip troupe_dns serving");
+        return HostProgram.run(
+                "ip",
+                "netns",
+                "exec",
+                first.namespace,
+                "nft",
+                NftFamily.of(at.family()).fill("list set $ip troupe_dns serving"));
     }
 
     @Test
@@ -200,8 +233,8 @@ class ITDnsFailover {
         ip(link, "link set n1 down");
         await().atMost(Duration.ofMinutes(1)).until(() -> !serving().contains("elements"));
 
-        assertThatThrownBy(() -> in(pod, ITDnsFailover::askByTcp)).hasCauseInstanceOf(SocketTimeoutException.class);
-        assertThatThrownBy(() -> in(pod, ITDnsFailover::askByUdp)).hasCauseInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> in(pod, this::askByTcp)).hasCauseInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> in(pod, this::askByUdp)).hasCauseInstanceOf(SocketTimeoutException.class);
     }
 
     @Test
@@ -220,22 +253,22 @@ class ITDnsFailover {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(List.of(
                                 ask(lasting),
-                                in(pod, ITDnsFailover::askByUdp),
-                                in(pod, ITDnsFailover::askByTcp),
-                                in(first.namespace, ITDnsFailover::askByUdp),
-                                in(first.namespace, ITDnsFailover::askByTcp)))
+                                in(pod, this::askByUdp),
+                                in(pod, this::askByTcp),
+                                in(first.namespace, this::askByUdp),
+                                in(first.namespace, this::askByTcp)))
                         .containsOnly("10.96.1." + node));
     }
 
-    private static String askByUdp() throws IOException {
+    private String askByUdp() throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             return ask(socket);
         }
     }
 
-    private static String ask(DatagramSocket socket) throws IOException {
+    private String ask(DatagramSocket socket) throws IOException {
         Message query = query();
-        socket.connect(SERVER);
+        socket.connect(nameServer);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.send(new DatagramPacket(query.toWire(), query.toWire().length));
         while (true) {
@@ -248,9 +281,9 @@ class ITDnsFailover {
         }
     }
 
-    private static String askByTcp() throws IOException {
+    private String askByTcp() throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(SERVER, TIMEOUT_MILLIS);
+            socket.connect(nameServer, TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             byte[] query = query().toWire();
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -280,7 +313,7 @@ class ITDnsFailover {
         return task.get();
     }
 
-    private static void ip(String namespace, String command) {
-        HostProgram.run(("ip -n " + namespace + " " + command).split(" "));
+    private void ip(String namespace, String command) {
+        HostProgram.run(("ip -n " + namespace + " " + at.text(command)).split(" "));
     }
 }

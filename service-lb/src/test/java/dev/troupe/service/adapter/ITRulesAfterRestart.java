@@ -2,11 +2,12 @@ package dev.troupe.service.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.IpAddress;
-import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpFamily;
 import dev.troupe.host.network.Nftables;
+import dev.troupe.service.Addressing;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.plan.MasqueradeConfig;
+import dev.troupe.service.plan.NftFamily;
 import dev.troupe.service.plan.ServicePort;
 import dev.troupe.service.plan.ServicePort.Backend;
 import dev.troupe.service.plan.ServicePort.Outside;
@@ -20,12 +21,23 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a node that starts does to the tables of its earlier run. A table or rule that is made again gets a new handle. */
-class ITRestart {
+@ParameterizedClass
+@EnumSource(IpFamily.class)
+class ITRulesAfterRestart {
     private final String node = "restart-n-" + ProcessHandle.current().pid();
     private final String fresh = "restart-f-" + ProcessHandle.current().pid();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final Addressing at;
+    private final NftFamily words;
+
+    ITRulesAfterRestart(IpFamily family) {
+        at = new Addressing(family);
+        words = NftFamily.of(family);
+    }
 
     @BeforeEach
     void create() {
@@ -46,21 +58,21 @@ class ITRestart {
 
         run(node, 3);
 
-        assertThat(withHandles("ruleset")).isEqualTo(before).contains("10.89.1.3");
+        assertThat(withHandles("ruleset")).isEqualTo(before).contains(at.text("10.89.1.3"));
         assertThat(warnings).isEmpty();
     }
 
     @Test
     void ofAChangedTableOnlyTheDifferenceIsWritten() {
         run(node, 3);
-        String hooks = withHandles("chain ip troupe prerouting");
+        String hooks = withHandles(words.fill("chain $ip troupe prerouting"));
         for (int backends : new int[] {5, 2, 0, 1}) {
             run(node, backends);
 
             nft(fresh, "flush ruleset");
             run(fresh, backends);
             assertThat(parts(node)).isEqualTo(parts(fresh));
-            assertThat(withHandles("chain ip troupe prerouting")).isEqualTo(hooks);
+            assertThat(withHandles(words.fill("chain $ip troupe prerouting"))).isEqualTo(hooks);
         }
         assertThat(warnings).isEmpty();
     }
@@ -69,7 +81,7 @@ class ITRestart {
     void whatOthersHaveChangedIsRepaired() {
         run(node, 3);
         List<String> before = parts(node);
-        nft(node, "delete chain ip troupe postrouting; insert rule ip troupe services drop");
+        nft(node, words.fill("delete chain $ip troupe postrouting; insert rule $ip troupe services drop"));
 
         run(node, 3);
 
@@ -79,7 +91,7 @@ class ITRestart {
 
     @Test
     void aTableWhoseTypesDifferIsReplaced() throws IOException {
-        nftables(node).apply("add table ip troupe\nadd set ip troupe host_ports { type ether_addr; }\n");
+        nftables(node).apply(words.fill("add table $ip troupe\nadd set $ip troupe host_ports { type ether_addr; }\n"));
         run(fresh, 3);
 
         run(node, 3);
@@ -102,9 +114,9 @@ class ITRestart {
     private NftablesProxier start(String namespace) {
         NftablesProxier packets = new NftablesProxier(
                 new MasqueradeConfig(
-                        IpNetwork.parse("10.89.1.0/28"),
-                        List.of(IpNetwork.parse("10.89.0.0/16")),
-                        IpNetwork.parse("10.96.0.0/12"),
+                        at.network("10.89.1.0/28"),
+                        List.of(at.network("10.89.0.0/16")),
+                        at.network("10.96.0.0/12"),
                         true),
                 nftables(namespace)::apply,
                 flow -> {},
@@ -125,22 +137,22 @@ class ITRestart {
                 .join();
     }
 
-    private static ServiceTable service(int number, String protocol, boolean local, int affinitySeconds, int backends) {
+    private ServiceTable service(int number, String protocol, boolean local, int affinitySeconds, int backends) {
         return ServiceTable.of(List.of(new ServicePort(
                 "default/" + number,
                 protocol,
-                IpAddress.parse("10.96.1." + number),
+                at.address("10.96.1." + number),
                 80,
                 false,
                 new Outside(
                         30_000 + number,
                         local,
                         List.of(),
-                        List.of(IpAddress.parse("192.0.2." + number)),
-                        List.of(IpNetwork.parse("198.51.100.0/24"))),
+                        List.of(at.address("192.0.2." + number)),
+                        List.of(at.network("198.51.100.0/24"))),
                 affinitySeconds,
                 IntStream.range(2, 2 + backends)
-                        .mapToObj(i -> new Backend(IpAddress.parse("10.89.1." + i), 8080, true))
+                        .mapToObj(i -> new Backend(at.address("10.89.1." + i), 8080, true))
                         .toList())));
     }
 
@@ -149,8 +161,8 @@ class ITRestart {
     }
 
     /** The sets and chains, in an order that does not depend on their age. */
-    private static List<String> parts(String namespace) {
-        return List.of(nft(namespace, "list table ip troupe").split("\n\n|\n}\n", -1)).stream()
+    private List<String> parts(String namespace) {
+        return List.of(nft(namespace, words.fill("list table $ip troupe")).split("\n\n|\n}\n", -1)).stream()
                 .sorted()
                 .toList();
     }
@@ -159,7 +171,7 @@ class ITRestart {
         return HostProgram.run("ip", "netns", "exec", node, "nft", "--handle", "list " + what);
     }
 
-    private static String nft(String namespace, String command) {
+    private String nft(String namespace, String command) {
         return HostProgram.run("ip", "netns", "exec", namespace, "nft", command);
     }
 }
