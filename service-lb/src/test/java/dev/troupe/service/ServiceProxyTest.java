@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.network.HostPorts.Forwarding;
+import dev.troupe.protocol.network.HostPorts.HostPort;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.dns.ClusterDns;
@@ -18,12 +21,12 @@ import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -102,6 +105,74 @@ class ServiceProxyTest {
 
     private boolean applied(String text) {
         return scripts.stream().anyMatch(script -> script.contains(text));
+    }
+
+    @Test
+    void aFamilyThatIsAddedGetsTheServicesAndHostPortsFromBefore() {
+        List<IpAddress> pod = List.of(IpAddress.parse("10.244.1.7"), IpAddress.parse("fd17:0:0:1::7"));
+        packets.publish(new Forwarding("pod", pod, List.of(new HostPort("tcp", "", 8080, 80))));
+        cluster.create((ObjectNode) Json.read("""
+            {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",
+             "metadata": {"namespace": "default", "name": "web-6", "labels": {"kubernetes.io/service-name": "web"}},
+             "addressType": "IPv6", "ports": [{"port": 80, "protocol": "TCP"}],
+             "endpoints": [{"addresses": ["fd17:0:0:2::7"]}]}
+            """));
+        create("web", """
+            {"clusterIP": "10.96.0.7", "clusterIPs": ["10.96.0.7", "fd96::7"], "externalIPs": ["2001:db8::9"],
+             "ports": [{"port": 80, "protocol": "TCP"}]}""");
+        await().atMost(TIMEOUT).until(() -> applied("10.96.0.7 . 80 . 0 : 10.244.2.7 . 80"));
+        assertThat(scripts).noneMatch(script -> script.contains("::"));
+
+        packets.add(new NftablesProxier(
+                new MasqueradeConfig(IpNetwork.parse("fd17:0:0:1::/64"), List.of()),
+                scripts::add,
+                flow -> {},
+                () -> {}));
+
+        await().atMost(TIMEOUT).until(() -> applied("table ip6 troupe"));
+        assertThat(scripts)
+                .filteredOn(script -> script.contains("ip6"))
+                .singleElement()
+                .asString()
+                .contains(
+                        "tcp . 8080 : fd17:0:0:1::7 . 80",
+                        "fd96::7 . 80 . 0 : fd17:0:0:2::7 . 80",
+                        "2001:db8::9 . 80 . 0 : fd17:0:0:2::7 . 80")
+                .doesNotContain("10.96.", "10.244.");
+    }
+
+    @Test
+    void unusedAddressesOfAFurtherRangeAreRefusedUnlessANodeIsInIt() {
+        cluster.create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "here"}}"""));
+        IpAddress other = IpAddress.parse("192.0.2.2");
+        reachability.use(List.of(new PeerMachine("other", other, other)));
+        for (String range : List.of("192.0.2.0/24", "203.0.113.0/24")) {
+            cluster.create((ObjectNode) Json.read("""
+                {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "r%s"},
+                 "spec": {"cidrs": ["%s"]}}""".formatted(range.substring(0, 3), range)));
+        }
+
+        await().atMost(TIMEOUT).until(() -> applied("ip daddr 203.0.113.0/24 goto refusal"));
+        assertThat(applied("192.0.2.0/24")).isFalse();
+        assertThat(events.messages("LeftOutOfRules"))
+                .containsExactly("ServiceCIDR r192 is not reserved for Services: 192.0.2.0/24 contains the address of a"
+                        + " node, 192.0.2.2");
+    }
+
+    @Test
+    void aHealthCheckCountsTheBackendsOfItsFamily() throws IOException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        try (ServiceHealthServer server = new ServiceHealthServer("127.0.0.1", new TakenPorts())) {
+            server.update("default/web", port, Map.of(IpFamily.V4, 1, IpFamily.V6, 0));
+            assertThat(answer("127.0.0.1", port)).isEqualTo(HttpURLConnection.HTTP_OK);
+            assertThat(answer("[::1]", port)).isEqualTo(HttpURLConnection.HTTP_UNAVAILABLE);
+            server.update("default/web", port, Map.of(IpFamily.V6, 1));
+            assertThat(answer("127.0.0.1", port)).isEqualTo(HttpURLConnection.HTTP_OK);
+        }
     }
 
     @Test
@@ -227,11 +298,13 @@ class ServiceProxyTest {
                 """.formatted(port));
             await().atMost(TIMEOUT).until(() -> applied("10.96.0.7"));
         }
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> answer(port) == HttpURLConnection.HTTP_UNAVAILABLE);
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> answer("127.0.0.1", port) == HttpURLConnection.HTTP_UNAVAILABLE);
     }
 
-    private static int answer(int port) throws IOException {
-        URI uri = URI.create("http://" + InetAddress.getLoopbackAddress().getHostAddress() + ":" + port + "/");
+    private static int answer(String host, int port) throws IOException {
+        URI uri = URI.create("http://" + host + ":" + port + "/");
         return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode();
     }
 }

@@ -1,13 +1,18 @@
 package dev.troupe.vxlan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.FurtherServiceRanges;
 import dev.troupe.protocol.network.NodeFamily;
+import dev.troupe.protocol.network.ServiceCidrs;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.vxlan.plan.ForwardingTable;
 import dev.troupe.vxlan.plan.OverlayPlan;
@@ -30,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -38,7 +44,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconciles the kernel's VXLAN device with the cluster's Node objects. Changes that others make in the kernel are
+ * Reconciles the kernel's VXLAN device with the cluster's Nodes and ServiceCIDRs. Changes that others make in the kernel are
  * corrected as soon as the kernel reports them.
  */
 public final class Overlay extends InformerBehavior<Overlay.Command> {
@@ -50,6 +56,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private final Parts parts;
     private final TimerScheduler<Command> timers;
     private final Map<String, PeerClaim> nodes = new HashMap<>();
+    private final Map<String, JsonNode> serviceCidrs = new HashMap<>();
     private Peers peers = new Peers(List.of(), new TreeMap<>());
     private List<NodeFamily> families;
     private boolean complete;
@@ -60,7 +67,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     /** Messages of this actor. */
     public sealed interface Command {}
 
-    private record NodeChanged(Change change) implements Command {}
+    private record Changed(Change change) implements Command {}
 
     private record Complete() implements Command {}
 
@@ -110,13 +117,19 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         this.timers = timers;
         this.families = parts.families().get();
         timers.startTimerWithFixedDelay("net", new KernelChanged(), POLL_INTERVAL);
-        follow(parts.feed(), List.of(Resources.NODES), NodeChanged::new, new Complete());
+        follow(parts.feed(), List.of(Resources.NODES, Resources.SERVICE_CIDRS), Changed::new, new Complete());
     }
 
     @Override
     protected void on(Command command) {
         switch (command) {
-            case NodeChanged changed -> changed(changed.change());
+            case Changed(Change change) -> {
+                if (change.object().key().resource().equals(Resources.NODES)) {
+                    changed(change);
+                } else {
+                    serviceCidrChanged(change);
+                }
+            }
             case Complete all -> {
                 complete = true;
                 peers = peers();
@@ -141,6 +154,35 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         PeerClaim former = node == null ? nodes.remove(name) : nodes.put(name, node);
         if (complete && !Objects.equals(node, former) && updatePeers()) {
             look();
+        }
+    }
+
+    private void serviceCidrChanged(Change change) {
+        String name = change.object().key().name();
+        if (change.type() == Change.Type.DELETED) {
+            serviceCidrs.remove(name);
+        } else if (!name.equals(ServiceCidrs.DEFAULT)) {
+            serviceCidrs.put(name, change.object().tree());
+        }
+        look();
+    }
+
+    /** The further ranges of cluster IPs that need a route. One of a single address has none for Services. */
+    private List<IpNetwork> furtherRanges(JsonNode serviceCidr) {
+        IpRanges pods = ranges(NodeFamily::pods);
+        List<IpAddress> machines = Stream.concat(
+                        Stream.of(parts.vtep().underlayAddress()),
+                        peers.peers().stream().map(Peer::address))
+                .map(IpAddress::parse)
+                .toList();
+        try {
+            return FurtherServiceRanges.of(serviceCidr, pods.networks(), machines).stream()
+                    .filter(range -> pods.of(IpFamily.of(range)).isPresent())
+                    .filter(range -> range.prefixLength() < range.base().bits())
+                    .toList();
+        } catch (IllegalArgumentException reportedByTheProxy) {
+            getContext().getLog().debug("a ServiceCIDR gets no route: {}", Failures.text(reportedByTheProxy));
+            return List.of();
         }
     }
 
@@ -199,6 +241,11 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         ForwardingTable table = ForwardingTable.of(peers.peers());
         for (NodeFamily family : families) {
             table = table.withWayTo(family.services().toString());
+        }
+        for (JsonNode serviceCidr : serviceCidrs.values()) {
+            for (IpNetwork range : furtherRanges(serviceCidr)) {
+                table = table.withWayTo(range.toString());
+            }
         }
         return table;
     }

@@ -42,8 +42,8 @@ record OtherMachines(Optional<DnsFailover> failover, Vtep.Forwarder forwarder, R
     }
 
     private static DnsFailover startFailover(NetworkContext context, ClusterDns dns, String dnsAddress, Vtep vtep) {
-        DnsFailoverScript script = new DnsFailoverScript(
-                IpAddress.parse(dnsAddress), vtep.device(), vtep.subnet().base());
+        DnsFailoverScript script =
+                new DnsFailoverScript(IpAddress.parse(dnsAddress), vtep.device(), Vtep.addressIn(vtep.subnet()));
         DnsFailover failover;
         try {
             failover = DnsFailover.start(script, new NftCommand(), dns::isServing, context.blocking());
@@ -82,10 +82,8 @@ record OtherMachines(Optional<DnsFailover> failover, Vtep.Forwarder forwarder, R
     @Override
     public void accept(List<Peer> peers) {
         List<PeerMachine> machines = peers.stream()
-                .map(peer -> new PeerMachine(
-                        peer.node(),
-                        IpAddress.parse(peer.address()),
-                        peer.subnet().base()))
+                .map(peer ->
+                        new PeerMachine(peer.node(), IpAddress.parse(peer.address()), Vtep.addressIn(peer.subnet())))
                 .toList();
         // An overlay that this JVM forwards ends with it, so only the stand-in can answer.
         failover.ifPresent(dns -> dns.use(forwarder == Vtep.Forwarder.KERNEL ? machines : List.of()));

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -72,9 +73,9 @@ class ITPolicies {
         }
     }
 
-    /** The links carry both families; the family is that of DNS and of the connections that the test makes. */
-    private void connect(IpFamily family) throws IOException {
-        at = new Addressing(family);
+    /** The links carry both families. */
+    @BeforeEach
+    void connect() throws IOException {
         new BridgeNetfilter().show();
         here = node("pol-h", "10.213.1");
         there = node("pol-t", "10.213.2");
@@ -91,13 +92,24 @@ class ITPolicies {
         }
     }
 
-    private Node node(String name, String subnet) throws IOException {
-        Node node = new Node(network.addNode(name, subnet + ".1"), subnet, new PolicyPlan("pods0", at.text(DNS)));
+    private Node node(String name, String subnet) {
+        String namespace = network.addNode(name, subnet + ".1");
         for (String tables : List.of("iptables", "ip6tables")) {
-            Namespaces.run(node.namespace, "sysctl", "-qw", "net.bridge.bridge-nf-call-" + tables + "=1");
+            Namespaces.run(namespace, "sysctl", "-qw", "net.bridge.bridge-nf-call-" + tables + "=1");
         }
-        node.apply(at.text(NftFamily.of(at.family()).fill(BALANCE, SERVICE, DB, subnet)));
-        return node;
+        return new Node(namespace, subnet, new PolicyPlan("pods0", ""));
+    }
+
+    /** Chooses the family of DNS, of the Service, and of the connections that the test makes. */
+    private void use(IpFamily family) throws IOException {
+        at = new Addressing(family);
+        here = withServices(here);
+        there = withServices(there);
+    }
+
+    private Node withServices(Node node) throws IOException {
+        node.apply(at.text(NftFamily.of(at.family()).fill(BALANCE, SERVICE, DB, node.subnet)));
+        return new Node(node.namespace, node.subnet, new PolicyPlan("pods0", at.text(DNS)));
     }
 
     @AfterEach
@@ -193,7 +205,7 @@ class ITPolicies {
 
     @Test
     void whenPodsGainIpv6AnIsolatedPodIsOpenInNeitherFamily() throws Exception {
-        connect(IpFamily.V4);
+        use(IpFamily.V4);
         assertThat(sideways(Namespaces.TIMEOUT)).containsOnly(true);
         label("db", DB, "{app: db}");
         policy("deny", "{podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress, Egress]}");
@@ -219,7 +231,7 @@ class ITPolicies {
     @ParameterizedTest
     @EnumSource(IpFamily.class)
     void policiesHoldOnTheBridgeBetweenNodesAndBehindServices(IpFamily family) throws Exception {
-        connect(family);
+        use(family);
         label("db", DB, "{app: db}");
         label("web", WEB, "{app: web}");
         label("far", FAR, "{app: far}");

@@ -86,6 +86,29 @@ class NetworkPolicyAgentTest {
     }
 
     @Test
+    void theFirstPodWithIpv6StartsWhenOneTransactionProtectsBothAddresses() {
+        cluster.create(
+                Sketch.policyObject("default", "own", "{podSelector: {}, ingress: [{from: [{podSelector: {}}]}]}"));
+        cluster.create(Builders.pod("default", "web").onNode("here"));
+        cluster.create(Builders.pod("default", "far").onNode("there"));
+        cluster.edit(Sketch.podKey("default", "far"), pod -> pod.set("status", Json.read("""
+            {"podIP": "10.17.2.7", "podIPs": [{"ip": "10.17.2.7"}, {"ip": "fd17:0:0:2::7"}]}""")));
+        begin();
+        start("10.17.1.7").orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        assertThat(last()).contains("iifname \"pods0\" oifname \"pods0\" drop").doesNotContain("fd17");
+
+        start("10.17.1.8", "fd17:0:0:1::8")
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+
+        assertThat(last())
+                .contains(
+                        "add element ip troupe_policies to_pod { 10.17.1.8 : ",
+                        "add element ip6 troupe_policies to_pod { fd17:0:0:1::8 : ",
+                        "{ fd17:0:0:1::8, fd17:0:0:2::7 }");
+    }
+
+    @Test
     void whereNoPolicySelectsAPodNothingIsDone() {
         begin();
         cluster.create(Builders.pod("default", "web").onNode("here"));

@@ -1,4 +1,4 @@
-package dev.troupe.service.plan;
+package dev.troupe.protocol.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
