@@ -108,7 +108,10 @@ final class Observer {
             SandboxStatus status = sandboxes.get(summary.id());
             if (status != null) {
                 seen.add(new ObservedPodState.Sandbox(
-                        status.id(), status.identity().attempt(), status.ready(), primaryFirst(status.addresses())));
+                        status.id(),
+                        status.identity().attempt(),
+                        status.ready(),
+                        primaryFirst(status.addresses(), primary)));
             }
         }
         List<ObservedPodState.Instance> instances = new ArrayList<>();
@@ -122,7 +125,7 @@ final class Observer {
     }
 
     /** containerd puts IPv4 first, whatever the order of the network's ranges is. */
-    private List<String> primaryFirst(List<String> addresses) {
+    static List<String> primaryFirst(List<String> addresses, IpFamily primary) {
         boolean turned = addresses.size() == 2
                 && IpAddress.read(addresses.getLast()).map(IpFamily::of).equals(Optional.of(primary))
                 && !IpAddress.read(addresses.getFirst()).map(IpFamily::of).equals(Optional.of(primary));

@@ -80,10 +80,10 @@ public record OverlayWiring(
         if (underlay == null) {
             throw new IOException("no network device of this machine has the node's address " + node.address());
         }
+        int underlayMtuBytes = underlay.getMTU();
         IpNetwork own = IpNetwork.parse(node.podSubnet());
         IpAddress address = IpAddress.parse(node.address());
-        int mtuBytes =
-                PodNetwork.mtuOver(underlay.getName(), underlay.getMTU(), IpFamily.of(address), IpFamily.of(own));
+        int mtuBytes = PodNetwork.mtuOver(underlay.getName(), underlayMtuBytes, IpFamily.of(address), IpFamily.of(own));
         PodNetwork network = PodNetwork.of(node.networkName(), own, mtuBytes, node.data());
         OverlaySettings overlay = OverlaySettings.from(config);
         Vtep vtep = new Vtep(
@@ -111,6 +111,10 @@ public record OverlayWiring(
         }
         NodeFamilies families = new NodeFamilies(ranges, own, family -> {
             MachineNetwork.require(family.pods().toString(), family.services().toString(), node.address());
+            if (!family.subnet().equals(own)) {
+                // Pods have the MTU of the node's start, also if the device's is larger by now.
+                PodNetwork.mtuOver(underlay.getName(), underlayMtuBytes, IpFamily.of(address), family.family());
+            }
             new HostFamilies().forward(family.family());
         });
         Vtep chosen = vtep.by(VtepFactory.choose(overlay.vtep(), vtep));
