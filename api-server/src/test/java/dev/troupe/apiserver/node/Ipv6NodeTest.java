@@ -3,14 +3,20 @@ package dev.troupe.apiserver.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Authority;
 import dev.troupe.apiserver.FakeRuntime;
 import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.kubeletapi.NodeTrust;
+import dev.troupe.node.server.KubeletServer;
+import dev.troupe.pki.client.RestClient;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.SubmissionPublisher;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 /** Every way from the API server to a node whose address is an IPv6 one. */
@@ -27,6 +33,26 @@ final class Ipv6NodeTest {
                     assertThat(socket.isConnected()).isTrue();
                 }
             }
+        }
+    }
+
+    @Test
+    void itHearsOfAControlNodesNewAddress() throws Exception {
+        try (ServerFixture server = new ServerFixture();
+                OtherNode there = OtherNode.at(server, "::1")) {
+            List<String> heard = new CopyOnWriteArrayList<>();
+            there.endpoint.whenControlNodeMoves(heard::add);
+            NodeTrust own = server.link(server.pki, "moved", "2001:db8::81");
+            SSLContext tls = own.identity().get().tls(own.authorities(), InstantSource.system());
+
+            try (RestClient client = RestClient.builder(Authority.https("::1", there.endpoint.port()), tls)
+                    .build()) {
+                client.post(KubeletServer.MOVED_PATH + "?address=[2001:db8::81]:6443")
+                        .send()
+                        .orThrow("the node");
+            }
+
+            assertThat(heard).containsExactly("[2001:db8::81]:6443");
         }
     }
 

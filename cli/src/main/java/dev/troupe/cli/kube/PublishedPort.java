@@ -2,6 +2,7 @@ package dev.troupe.cli.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,7 +148,7 @@ public record PublishedPort(String address, int hostPort, int containerPort, Str
                     String own = Json.text(port, "hostIP");
                     String address =
                             own.isEmpty() || own.equals("0.0.0.0") ? Json.text(pod.path("status"), "hostIP") : own;
-                    open.add(address + ':' + port.path("hostPort").asInt() + " -> "
+                    open.add(Authority.of(address, port.path("hostPort").asInt()) + " -> "
                             + port.path("containerPort").asInt() + '/'
                             + port.path("protocol").asText(TCP).toLowerCase(Locale.ROOT));
                 }
