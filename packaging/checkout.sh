@@ -36,6 +36,8 @@ conntrack conntrack conntrack-tools
 ip iproute2 iproute
 nsenter util-linux util-linux
 catatonit catatonit catatonit'
+wireguard_programs='wg wireguard-tools wireguard-tools
+wireguard-go wireguard-go wireguard-go'
 image_programs='busybox busybox-static busybox'
 test_programs="$image_programs
 strace strace strace
@@ -51,6 +53,8 @@ shfmt shfmt shfmt
 systemd-nspawn systemd-container systemd-container
 iptables-legacy iptables iptables-legacy
 pgbouncer pgbouncer pgbouncer
+$wireguard_programs
+tcpdump tcpdump tcpdump
 prometheus prometheus golang-github-prometheus"
 
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor
@@ -247,6 +251,8 @@ run_classes() {
 run_benchmark() {
   require "$runtime_programs"
   [ "${1:-}" != overlay ] || require 'iperf3 iperf3 iperf3'
+  [ "${1:-}" != encryption ] || require "iperf3 iperf3 iperf3
+$wireguard_programs"
   [ "${1:-}" != crowd ] || require 'curl curl curl'
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
 dnsmasq dnsmasq-base dnsmasq'

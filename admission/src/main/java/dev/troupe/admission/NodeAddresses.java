@@ -6,9 +6,11 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.NodeJoinService;
+import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -96,6 +98,17 @@ final class NodeAddresses {
                                     "its own, but node \"" + other.key().name() + "\"'s");
                         });
             }
+        }
+    }
+
+    /** Throws 403 if a node reports the WireGuard key of another one, which would cut one of them off. */
+    void checkKey(String node, ResourceKey key, JsonNode object) {
+        String named = ObjectMetaView.of(object).annotation(EncryptionKeys.PUBLIC_KEY);
+        if (!named.isEmpty()
+                && feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
+                        .filter(other -> !other.key().name().equals(node))
+                        .anyMatch(other -> named.equals(other.metadata().annotation(EncryptionKeys.PUBLIC_KEY)))) {
+            throw refused(node, key, named, "its own");
         }
     }
 

@@ -169,6 +169,7 @@ public final class NodeRestriction implements ObjectClient {
         switch (request) {
             case WriteRequest.Create create -> {
                 NodeLabels.check(node, create.key(), create.object());
+                addresses.checkKey(node, create.key(), create.object());
                 addresses.checkNode(node, create.key(), create.object());
             }
             case WriteRequest.Patch patch -> {
@@ -178,6 +179,7 @@ public final class NodeRestriction implements ObjectClient {
                     addresses.checkNode(node, patch.key(), body);
                 } else {
                     NodeLabels.check(node, patch.key(), body);
+                    addresses.checkKey(node, patch.key(), body);
                     if (body.has("spec")) {
                         checkSecondSubnet(node, patch, body);
                     }

@@ -47,6 +47,7 @@ public final class InitCommand implements Callable<Integer> {
             "--node-cidr-mask-size-ipv6",
             "--vxlan-id",
             "--vxlan-port",
+            "--encrypt-network",
             "--service-cidr",
             "--control-plane-endpoint",
             "--announce-endpoint");
@@ -89,6 +90,9 @@ public final class InitCommand implements Callable<Integer> {
             defaultValue = "4789",
             description = "The UDP port of VXLAN on all nodes (default: ${DEFAULT-VALUE}).")
     private int vxlanPort;
+
+    @Option(names = "--encrypt-network", description = "Encrypts packets between nodes with WireGuard.")
+    private boolean encrypt;
 
     @Option(
             names = {"--service-cidr", "--services-cidr"},
@@ -263,7 +267,9 @@ public final class InitCommand implements Callable<Integer> {
         String pods = Objects.requireNonNullElse(podCidr, v6 ? "fd17::/56" : "10.17.0.0/16");
         String services = Objects.requireNonNullElse(serviceCidr, v6 ? "fd96::/108" : "10.96.0.0/12");
         return new JoiningSettings(
-                ClusterNetwork.of(pods, services, nodePrefix, nodePrefixV6).checked(),
+                ClusterNetwork.of(pods, services, nodePrefix, nodePrefixV6)
+                        .checked()
+                        .with(encrypt ? ClusterNetwork.Encryption.WIREGUARD : ClusterNetwork.Encryption.NONE),
                 endpoint == null ? "" : ServerAddress.parse(endpoint).toString(),
                 announceEndpoint,
                 List.of(),

@@ -94,6 +94,20 @@ public final class MachineOptions {
     private String vtep = "auto";
 
     @Option(
+            names = "--site",
+            paramLabel = "NAME",
+            description =
+                    "In an encrypted cluster: a name for this worker's network, if it is behind NAT or not that of"
+                            + " the control nodes.")
+    private String site = "";
+
+    @Option(
+            names = "--external-endpoint",
+            paramLabel = "ADDRESS:PORT",
+            description = "In an encrypted cluster: where nodes of other sites reach this node's UDP port 51820.")
+    private String externalEndpoint = "";
+
+    @Option(
             names = "--cri-socket",
             paramLabel = "PATH",
             description =
@@ -191,6 +205,12 @@ public final class MachineOptions {
             lines.addFirst(givenAddresses().stream()
                     .map(ConfigUtil::quoteString)
                     .collect(Collectors.joining(", ", "troupe.node.addresses = [", "]")));
+        }
+        if (!site.isEmpty()) {
+            lines.addFirst("troupe.wireguard.site = " + ConfigUtil.quoteString(site));
+        }
+        if (!externalEndpoint.isEmpty()) {
+            lines.addFirst("troupe.wireguard.external-endpoint = " + ConfigUtil.quoteString(externalEndpoint));
         }
         if (!criSocket.isEmpty()) {
             lines.addFirst("troupe.cri.socket = " + ConfigUtil.quoteString(criSocket));

@@ -67,6 +67,11 @@ public final class UpCommand implements Callable<Integer> {
                     + " kernel if it supports VXLAN (default: auto). Takes effect on nodes that are started.")
     private @Nullable String vtep;
 
+    @Option(
+            names = "--encrypt-network",
+            description = "Encrypts packets between the nodes of a new cluster with WireGuard.")
+    private boolean encrypt;
+
     @Override
     public Integer call() {
         Instant start = Instant.now();
@@ -113,7 +118,8 @@ public final class UpCommand implements Callable<Integer> {
                 orElse(nodePrefix, otherwise.nodePrefix()),
                 orElse(serviceCidr, otherwise.serviceCidr()),
                 VtepChoice.parse(orElse(vtep, otherwise.vtep())).text(),
-                otherwise.nodePrefixV6());
+                otherwise.nodePrefixV6(),
+                encrypt || otherwise.encrypt());
     }
 
     private static <T> T orElse(@Nullable T given, T otherwise) {

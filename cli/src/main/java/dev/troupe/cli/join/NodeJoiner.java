@@ -2,6 +2,7 @@ package dev.troupe.cli.join;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.cli.network.EncryptionCheck;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.Identity;
@@ -71,12 +72,17 @@ public final class NodeJoiner {
      * @throws IOException if the cluster cannot be reached, is not the one expected, or refuses; the message says so
      */
     public NodeCredentials run(Instant now) throws IOException, InterruptedException {
+        EncryptionCheck.requireSite(machine.config(), machine.control());
         SigningRequest request = SigningRequest.create(machine.name());
         JoinClient.Admitted admitted =
                 client.ask(new JoinRequest(machine.name(), machine.roles(), List.of(machine.address()), request.pem()));
         Identity identity = identity(admitted, request);
         NodeCredentials admission = admitted.admission();
         machine.require(admission.network().podCidr(), admission.network().serviceCidr());
+        EncryptionCheck.require(
+                machine.config(),
+                machine.control(),
+                !admission.network().encryption().isEmpty());
         NodeDirectories layout = machine.layout();
         DurableFiles.createDirectories(layout.pki());
         DurableFiles.write(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.cli.network.EncryptionCheck;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
@@ -22,13 +23,15 @@ import java.util.Optional;
  * @param serviceCidr the ranges of cluster IPs
  * @param vtep what forwards packets between nodes: {@code kernel}, {@code user} or {@code auto}
  * @param nodePrefixV6 that of its IPv6 subnet, which only a fork has; 0 for the usual one
+ * @param encrypt whether the cluster was made with encryption
  */
 public record LocalNetwork(
         String podCidr,
         int nodePrefix,
         String serviceCidr,
         String vtep,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int nodePrefixV6) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int nodePrefixV6,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypt) {
 
     /** The defaults. */
     public static final LocalNetwork USUAL =
@@ -38,9 +41,18 @@ public record LocalNetwork(
         this(podCidr, nodePrefix, serviceCidr, vtep, 0);
     }
 
+    public LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep, int nodePrefixV6) {
+        this(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, false);
+    }
+
+    /** The same with or without encryption. */
+    public LocalNetwork encrypted(boolean on) {
+        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, on);
+    }
+
     /** The same with another VTEP. */
     public LocalNetwork by(String otherVtep) {
-        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6);
+        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6, encrypt);
     }
 
     /** The subnet of the node with this number, from 1, in CIDR notation; the first subnet is not used. */
@@ -61,6 +73,9 @@ public record LocalNetwork(
      */
     void check(String underlay, int nodes) {
         VtepChoice.parse(vtep);
+        if (encrypt) {
+            EncryptionCheck.requirePrograms();
+        }
         ClusterNetwork ranges = ranges().checked();
         ClusterCidr range = Collections.min(ranges.podRanges(), Comparator.comparingInt(ClusterCidr::nodes));
         for (IpNetwork subnet : Underlay.of(underlay, this).subnets()) {
@@ -82,6 +97,7 @@ public record LocalNetwork(
     String options() {
         return (podCidr.equals(USUAL.podCidr) ? "" : " --pod-network-cidr " + podCidr)
                 + (nodePrefix == USUAL.nodePrefix ? "" : " --node-cidr-mask-size " + nodePrefix)
-                + (serviceCidr.equals(USUAL.serviceCidr) ? "" : " --service-cidr " + serviceCidr);
+                + (serviceCidr.equals(USUAL.serviceCidr) ? "" : " --service-cidr " + serviceCidr)
+                + (encrypt ? " --encrypt-network" : "");
     }
 }

@@ -65,7 +65,7 @@ final class NodeCleanup {
         try {
             new StandInProcess(directory.runtimeDirectory(node.name())).end();
             EncryptionWiring.endProcess(
-                    "troupe-" + cluster.id() + "-" + node.name(), directory.runtimeDirectory(node.name()));
+                    NodeConfiguration.networkName(cluster, node), directory.runtimeDirectory(node.name()));
             if (cluster.runtime().equals("containerd") && Files.exists(containerd())) {
                 new ContainerdProcess(ContainerdSettings.ofThisHost(containerd())).stopWithContainers();
             }

@@ -10,6 +10,7 @@ import dev.troupe.host.file.DurableFiles;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.replication.ReplicationSettings;
+import dev.troupe.protocol.network.ClusterNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ final class NodeConfiguration {
         settings.put(
                 "troupe.machine.ready-file", directory.readyFile(node.name()).toString());
         settings.put("troupe.machine.runtime", cluster.runtime());
-        settings.put("troupe.machine.network-name", "troupe-" + cluster.id() + "-" + node.name());
+        settings.put("troupe.machine.network-name", networkName(cluster, node));
         settings.put(
                 "troupe.machine.pod-subnet",
                 node.original() == null
@@ -88,6 +89,9 @@ final class NodeConfiguration {
         settings.put("troupe.joining.pod-cidr", cluster.network().podCidr());
         settings.put("troupe.joining.node-cidr-mask-size", cluster.network().nodePrefix());
         settings.put("troupe.joining.service-cidr", cluster.network().serviceCidr());
+        if (cluster.network().encrypt()) {
+            settings.put("troupe.joining.encryption", ClusterNetwork.Encryption.WIREGUARD.text());
+        }
         settings.put("troupe.network.vtep", cluster.network().vtep());
         settings.put("troupe.services.loopback-dns", false);
         settings.put("troupe.node.name", node.name());
@@ -191,5 +195,10 @@ final class NodeConfiguration {
                     path.substring(dot + 1),
                     value);
         }
+    }
+
+    /** The name of a node's pod network, which is unique on the machine. */
+    static String networkName(ClusterState cluster, NodeState node) {
+        return "troupe-" + cluster.id() + "-" + node.name();
     }
 }

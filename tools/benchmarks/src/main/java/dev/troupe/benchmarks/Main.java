@@ -35,6 +35,7 @@ import picocli.CommandLine.Command;
             SoakBenchmark.class,
             ChaosBenchmark.class,
             OverlayBenchmark.class,
+            EncryptionBenchmark.class,
             FamiliesBenchmark.class,
             StartBenchmark.class,
             UpBenchmark.class,

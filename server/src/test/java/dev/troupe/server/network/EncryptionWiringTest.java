@@ -1,0 +1,54 @@
+package dev.troupe.server.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.EncryptionKeys;
+import dev.troupe.protocol.network.NetworkChange;
+import dev.troupe.testkit.Builders;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class EncryptionWiringTest {
+
+    private static Set<Integer> clearPorts(String settings) {
+        return EncryptionWiring.clearPorts(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()));
+    }
+
+    @Test
+    void theControlPlaneDoesNotDependOnTheTunnel() {
+        assertThat(clearPorts("")).contains(22, 6443, 10_250, 25_521).doesNotContain(0, 5432);
+        assertThat(clearPorts("""
+                troupe.worker.servers = ["[fd00::1]:7443", "api.example:8443"]
+                troupe.persistence.database = "jdbc:postgresql://[fd00::77]/troupe?password=a:99"
+                """)).contains(7443, 8443, 5432).doesNotContain(1, 77, 99);
+        assertThat(clearPorts("troupe.persistence.database = \"jdbc:postgresql://a:6432,b:6433/troupe\""))
+                .contains(6432, 6433);
+    }
+
+    @Test
+    void encryptionIsNotSwitchedIfANodeWouldBeCutOff() {
+        ClusterNetwork clear = ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12");
+        ClusterNetwork encrypted = clear.with(ClusterNetwork.Encryption.WIREGUARD);
+        List<NodeView> lacking = List.of(
+                node("a", clear, EncryptionKeys.SUPPORT, "true"), node("b", clear, EncryptionKeys.SUPPORT, "no wg"));
+        assertThatThrownBy(() -> NetworkChange.check(Optional.empty(), lacking, encrypted))
+                .hasMessageStartingWith("these nodes cannot encrypt: b (no wg);");
+        List<NodeView> sites = List.of(
+                node("a", encrypted, EncryptionKeys.SITE, ""), node("b", encrypted, EncryptionKeys.SITE, "home"));
+        assertThatThrownBy(() -> NetworkChange.check(Optional.empty(), sites, clear))
+                .hasMessageContaining("only be reached through the tunnel: b (site home)");
+    }
+
+    private static NodeView node(String name, ClusterNetwork network, String annotation, String value) {
+        return NodeView.of(Builders.node(name)
+                .annotation(NetworkChange.ANNOTATION, NetworkChange.annotation(network))
+                .annotation(annotation, value)
+                .tree());
+    }
+}
