@@ -98,11 +98,10 @@ final class ContainerSteps {
             ObservedPodState observed,
             Map<String, Path> mounted,
             PodEvents events) {
+        NodeContext here = node.get();
         ContainerPlan plan = new ContainerPlan(
-                withGroupsOfVolumes(pod), node.get(), objects, cgroups.oomVictims(), files(mounted), step.round());
-        List<String> addresses =
-                observed.readySandbox().map(ObservedPodState.Sandbox::addresses).orElse(List.of());
-        List<String> shown = addresses.isEmpty() ? node.get().addresses() : addresses;
+                withGroupsOfVolumes(pod), here, objects, cgroups.oomVictims(), files(mounted), step.round());
+        List<String> shown = podAddresses(observed, here);
         String target = observed.latest(plan.targetOf(container))
                 .filter(ObservedPodState.Instance::running)
                 .map(ObservedPodState.Instance::id)
@@ -120,10 +119,7 @@ final class ContainerSteps {
                                     image.orElse(null),
                                     target);
                             folders.prepare(
-                                    pod,
-                                    container.getName(),
-                                    step.attempt(),
-                                    HostsFile.content(pod, shown, node.get()));
+                                    pod, container.getName(), step.attempt(), HostsFile.content(pod, shown, here));
                             resizes.makeWay(pod);
                             return folders.showLogs(config);
                         },
@@ -140,7 +136,7 @@ final class ContainerSteps {
                             step,
                             pod,
                             NamespacedPods.container(pod, container, config, ids),
-                            NamespacedPods.sandbox(pod, SandboxPlan.config(pod, sandbox, node.get()), ids),
+                            NamespacedPods.sandbox(pod, SandboxPlan.config(pod, sandbox, here), ids),
                             place,
                             events);
                 })
@@ -153,6 +149,14 @@ final class ContainerSteps {
                             : "CreateContainerError";
                     return failed(reason, failure, pod, place, events);
                 });
+    }
+
+    /** A pod in the host's network has the node's. */
+    private static List<String> podAddresses(ObservedPodState observed, NodeContext node) {
+        return observed.readySandbox()
+                .map(ObservedPodState.Sandbox::addresses)
+                .filter(own -> !own.isEmpty())
+                .orElse(node.addresses());
     }
 
     /** An old runtime would start the container without its devices. */
