@@ -7,6 +7,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.NetworkPart;
@@ -98,7 +99,7 @@ public record OverlayWiring(
         List<String> configured = config.getStringList("troupe.node.addresses");
         OwnAddresses addresses = new OwnAddresses(
                 configured.isEmpty() ? List.of(node.address()) : configured,
-                family -> MachineNetwork.beside(node.address(), family));
+                family -> HostAddress.beside(node.address(), family));
         if (!NetworkSwitches.from(config).enabled(NetworkPart.POD_NETWORK)) {
             // The ranges are not checked: the other plugin's devices and routes lie in them.
             return new OverlayWiring(

@@ -7,15 +7,11 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
 import dev.troupe.vxlan.plan.NetworkRanges;
 import dev.troupe.vxlan.plan.PodNetwork;
-import dev.troupe.vxlan.plan.StableAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,34 +80,6 @@ public final class MachineNetwork {
                     new NetworkRanges(ranges.pods(), ranges.services(), Optional.of(link)).check();
                 }
             }
-        }
-    }
-
-    /**
-     * The address of a family on the device that has this machine's address; empty if it has none that lasts.
-     *
-     * @param address of this machine for other nodes
-     */
-    public static Optional<IpAddress> beside(String address, IpFamily family) {
-        Optional<NetworkInterface> device = device(address);
-        if (family == IpFamily.V6) {
-            return device.flatMap(found -> StableAddresses.of(addressesV6(), found.getName()));
-        }
-        // A single address is an announced one, which moves between machines.
-        return device.stream()
-                .flatMap(found -> found.getInterfaceAddresses().stream())
-                .filter(own -> own.getNetworkPrefixLength() < family.bits()
-                        && !own.getAddress().isLinkLocalAddress())
-                .map(own -> IpAddress.of(own.getAddress()))
-                .filter(IpAddress::isV4)
-                .min(Comparator.naturalOrder());
-    }
-
-    private static String addressesV6() {
-        try {
-            return Files.readString(Path.of("/proc/net/if_inet6"));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read this machine's IPv6 addresses", e);
         }
     }
 

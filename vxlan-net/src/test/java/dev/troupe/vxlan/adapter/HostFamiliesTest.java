@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
-import dev.troupe.vxlan.plan.StableAddresses;
+import dev.troupe.host.network.StableAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +86,9 @@ public final class HostAddress {
             if (local.isLoopbackAddress() || !isUsable(address)) {
                 return Optional.empty();
             }
-            return address.isV4() || !Ipv6Addresses.read().isTemporary(address)
+            return address.isV4() || !StableAddresses.isPassing(addressesV6(), address)
                     ? Optional.of(address)
-                    : onDeviceOf(local, family);
+                    : beside(address.toString(), family);
         } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
             LOG.debug("no default route for {}: {}", family.apiName(), Failures.text(e));
             return Optional.empty();
@@ -98,28 +97,35 @@ public final class HostAddress {
 
     /** The lasting address of the other family on the device that has this address. */
     public static Optional<String> beside(String address) {
-        InetAddress own = InetAddress.ofLiteral(address);
+        return beside(address, IpAddress.parse(address).isV4() ? IpFamily.V6 : IpFamily.V4)
+                .map(IpAddress::toString);
+    }
+
+    /** The address of a family on the device that has this address; empty if it has none that lasts. */
+    public static Optional<IpAddress> beside(String address, IpFamily family) {
         try {
-            return onDeviceOf(own, IpAddress.of(own).isV4() ? IpFamily.V6 : IpFamily.V4)
-                    .map(IpAddress::toString);
+            NetworkInterface device = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address));
+            if (device == null || device.isLoopback()) {
+                return Optional.empty();
+            }
+            if (family == IpFamily.V6) {
+                return StableAddresses.of(addressesV6(), device.getName());
+            }
+            // A single address is an announced one, which moves between machines.
+            return device.getInterfaceAddresses().stream()
+                    .filter(own -> own.getNetworkPrefixLength() < family.bits()
+                            && !own.getAddress().isLinkLocalAddress())
+                    .map(own -> IpAddress.of(own.getAddress()))
+                    .filter(IpAddress::isV4)
+                    .min(Comparator.naturalOrder());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read this machine's network devices", e);
         }
     }
 
-    /** Prefers an address with a network: those that are announced for others have none. */
-    private static Optional<IpAddress> onDeviceOf(InetAddress own, IpFamily family) throws IOException {
-        NetworkInterface device = NetworkInterface.getByInetAddress(own);
-        if (device == null || device.isLoopback()) {
-            return Optional.empty();
-        }
-        Ipv6Addresses flags = Ipv6Addresses.read();
-        return device.getInterfaceAddresses().stream()
-                .sorted(Comparator.comparing((InterfaceAddress each) -> each.getNetworkPrefixLength() == family.bits())
-                        .thenComparing(each -> IpAddress.of(each.getAddress())))
-                .map(each -> IpAddress.of(each.getAddress()))
-                .filter(each -> IpFamily.of(each) == family && isUsable(each) && !flags.isTemporary(each))
-                .findFirst();
+    private static String addressesV6() throws IOException {
+        Path table = Path.of("/proc/net/if_inet6");
+        return Files.exists(table) ? Files.readString(table) : "";
     }
 
     private static String noRoute() {

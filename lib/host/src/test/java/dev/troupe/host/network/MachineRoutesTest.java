@@ -55,12 +55,13 @@ class MachineRoutesTest {
 
     @Test
     void knowsTemporaryAddresses() {
-        Ipv6Addresses addresses = new Ipv6Addresses(List.of(
-                "fd000000000000000000000000000001 02 40 00 80     eth0",
-                "fd000000000000000000000000000002 02 40 00 01     eth0"));
+        String table = """
+                fd000000000000000000000000000001 02 40 00 80     eth0
+                fd000000000000000000000000000002 02 40 00 01     eth0
+                """;
 
-        assertThat(addresses.isTemporary(IpAddress.parse("fd00::1"))).isFalse();
-        assertThat(addresses.isTemporary(IpAddress.parse("fd00::2"))).isTrue();
+        assertThat(StableAddresses.isPassing(table, IpAddress.parse("fd00::1"))).isFalse();
+        assertThat(StableAddresses.isPassing(table, IpAddress.parse("fd00::2"))).isTrue();
     }
 
     @Test

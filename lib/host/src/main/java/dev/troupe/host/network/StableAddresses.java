@@ -1,8 +1,9 @@
-package dev.troupe.vxlan.plan;
+package dev.troupe.host.network;
 
 import dev.troupe.api.IpAddress;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Chooses the IPv6 address that stands for a machine, among the many that its device may have. */
 public final class StableAddresses {
@@ -37,15 +38,25 @@ public final class StableAddresses {
         }
     }
 
+    /** Whether an address is made for privacy (RFC 8981), is being phased out, or is not valid yet. */
+    static boolean isPassing(String table, IpAddress address) {
+        return rows(table)
+                .map(Candidate::of)
+                .anyMatch(one -> one.address().equals(address) && (one.flags() & UNUSABLE) != 0);
+    }
+
+    private static Stream<String[]> rows(String table) {
+        return table.lines().map(line -> line.strip().split(" +", -1)).filter(fields -> fields.length == FIELDS);
+    }
+
     /**
      * One that an administrator has set comes first, and then the lowest, so that the choice is the same after a restart.
      *
      * @param table the content of {@code /proc/net/if_inet6}
      */
     public static Optional<IpAddress> of(String table, String device) {
-        return table.lines()
-                .map(line -> line.strip().split(" +", -1))
-                .filter(fields -> fields.length == FIELDS && fields[FIELDS - 1].equals(device))
+        return rows(table)
+                .filter(fields -> fields[FIELDS - 1].equals(device))
                 .map(Candidate::of)
                 .filter(Candidate::usable)
                 .min(Comparator.comparing((Candidate one) -> !one.permanent()).thenComparing(Candidate::address))
