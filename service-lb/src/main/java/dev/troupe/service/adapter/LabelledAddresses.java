@@ -1,5 +1,12 @@
 package dev.troupe.service.adapter;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.List;
+import dev.troupe.api.IpAddress;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.port.BalancerLink;
 import java.io.IOException;
@@ -13,12 +20,26 @@ import java.util.TreeSet;
 /**
  * Addresses of load balancers on the loopback device, under their own label, so that all of them can be found and
  * removed, whichever process has added them. The kernel answers ARP requests for them on every device of the machine.
+ * IPv6 has no labels, and answers solicitations only on the device that has the address. So its addresses are on the
+ * node's link, and are recognised by a metric, which has no other effect.
  */
 public final class LabelledAddresses implements BalancerLink {
     /** The label; the node's watchdog removes all addresses that have it. */
     public static final String LABEL = "lo:troupe";
 
+    /** The watchdog knows it too. */
+    private static final String METRIC = "7117";
+
+    private static final Pattern MARKED =
+            Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet6 (\\S+)/128 metric " + METRIC + " ");
+    private static final Path IPV6_ADDRESSES = Path.of("/proc/thread-self/net/if_inet6");
+
     private final LinkAnnouncer link;
+
+    /** The kernel's list, which shows no metrics, when {@link #marked} was read. */
+    private List<String> listed = List.of();
+
+    private Map<String, String> marked = Map.of();
 
     /** @param own an address of this machine in the network of the load balancers' addresses */
     public LabelledAddresses(String own) {
@@ -27,8 +48,12 @@ public final class LabelledAddresses implements BalancerLink {
 
     @Override
     public void take(String address) {
-        run("ip", "addr", "replace", address + "/32", "dev", "lo", "label", LABEL);
-        link.announce(address);
+        if (IpAddress.parse(address).isV4()) {
+            run("ip", "addr", "replace", address + "/32", "dev", "lo", "label", LABEL);
+            link.announce(address);
+        } else {
+            link.take(address, List.of("metric", METRIC));
+        }
     }
 
     @Override
@@ -38,12 +63,16 @@ public final class LabelledAddresses implements BalancerLink {
 
     @Override
     public void give(String address) {
-        run("ip", "addr", "del", address + "/32", "dev", "lo", "label", LABEL);
+        if (IpAddress.parse(address).isV4()) {
+            run("ip", "addr", "del", address + "/32", "dev", "lo", "label", LABEL);
+        } else if (marked().get(address) instanceof String device) {
+            run("ip", "addr", "del", LinkAnnouncer.single(address), "dev", device);
+        }
     }
 
     @Override
     public Set<String> held() {
-        Set<String> held = new TreeSet<>();
+        Set<String> held = new TreeSet<>(marked().keySet());
         try {
             // Java shows a label as a separate device.
             NetworkInterface labelled = NetworkInterface.getByName(LABEL);
@@ -56,14 +85,44 @@ public final class LabelledAddresses implements BalancerLink {
         return held;
     }
 
+    /** The devices of the IPv6 addresses. This is asked several times a second, so {@code ip} only runs after a change. */
+    private synchronized Map<String, String> marked() {
+        List<String> now = singleIpv6Addresses();
+        if (!now.equals(listed)) {
+            marked = readMarked();
+            listed = now;
+        }
+        return marked;
+    }
+
+    private static List<String> singleIpv6Addresses() {
+        try {
+            // The prefix length 128, and the global scope.
+            return Files.exists(IPV6_ADDRESSES)
+                    ? Files.readAllLines(IPV6_ADDRESSES).stream().filter(line -> line.contains(" 80 00 ")).toList()
+                    : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Map<String, String> readMarked() {
+        Map<String, String> devices = new HashMap<>();
+        MARKED.matcher(run("ip", "-o", "addr", "show"))
+                .results()
+                .forEach(found -> devices.put(IpAddress.parse(found.group(2)).toString(), found.group(1)));
+        return devices;
+    }
+
     /** Removes all of them. */
     public static void clear() {
         run("ip", "addr", "flush", "dev", "lo", "label", LABEL);
+        readMarked().forEach((address, device) -> run("ip", "addr", "del", LinkAnnouncer.single(address), "dev", device));
     }
 
-    private static void run(String... command) {
+    private static String run(String... command) {
         try {
-            Subprocess.output(command);
+            return Subprocess.output(command);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

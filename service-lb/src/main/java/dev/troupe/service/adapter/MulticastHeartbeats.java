@@ -1,5 +1,6 @@
 package dev.troupe.service.adapter;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.service.port.HeartbeatChannel;
@@ -19,13 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Heartbeats as datagrams to a multicast group of the link (224.0.0.0/24 leaves no link; RFC 4727 keeps 224.0.0.254 for
- * such uses). They contain no names: the source address identifies the sender, as in ARP.
+ * Heartbeats as datagrams to a multicast group of the link (RFC 4727 keeps 224.0.0.254 and ff02::114 for
+ * such uses), in the family of the node's address. They contain no names: the source address identifies the sender, as in ARP.
  */
 public final class MulticastHeartbeats implements HeartbeatChannel {
     private static final Logger LOG = LoggerFactory.getLogger(MulticastHeartbeats.class);
     private static final FailureLog FAILURES = new FailureLog(LOG, "load-balancer");
-    private static final InetAddress GROUP = InetAddress.ofLiteral("224.0.0.254");
     private static final byte[] HERE = "troupe beat 1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LEAVING = "troupe leave 1".getBytes(StandardCharsets.US_ASCII);
     private static final int LARGEST = 64;
@@ -34,10 +34,10 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
     private final DatagramChannel sender;
     private final InetSocketAddress group;
 
-    private MulticastHeartbeats(DatagramChannel channel, DatagramChannel sender, int port) {
+    private MulticastHeartbeats(DatagramChannel channel, DatagramChannel sender, InetSocketAddress group) {
         this.channel = channel;
         this.sender = sender;
-        this.group = new InetSocketAddress(GROUP, port);
+        this.group = group;
     }
 
     /**
@@ -50,12 +50,16 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
         if (link == null) {
             throw new IOException("no network interface has " + own);
         }
-        DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET);
-        DatagramChannel sender = DatagramChannel.open(StandardProtocolFamily.INET);
+        boolean v4 = IpAddress.parse(own).isV4();
+        InetAddress address = InetAddress.ofLiteral(v4 ? "224.0.0.254" : "ff02::114%" + link.getIndex());
+        InetSocketAddress group = new InetSocketAddress(address, port);
+        StandardProtocolFamily family = v4 ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
+        DatagramChannel channel = DatagramChannel.open(family);
+        DatagramChannel sender = DatagramChannel.open(family);
         try {
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            channel.bind(new InetSocketAddress(GROUP, port));
-            channel.join(GROUP, link);
+            channel.bind(group);
+            channel.join(address, link);
             // The machine may have several addresses on the link.
             sender.bind(new InetSocketAddress(own, 0));
             sender.setOption(StandardSocketOptions.IP_MULTICAST_IF, link);
@@ -66,7 +70,7 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
             sender.close();
             throw e;
         }
-        return new MulticastHeartbeats(channel, sender, port);
+        return new MulticastHeartbeats(channel, sender, group);
     }
 
     @Override
@@ -91,7 +95,7 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
                 InetSocketAddress from = (InetSocketAddress) channel.receive(buffer);
                 byte[] said = Arrays.copyOf(buffer.array(), buffer.position());
                 if (from != null && (Arrays.equals(said, HERE) || Arrays.equals(said, LEAVING))) {
-                    listener.accept(from.getAddress().getHostAddress(), Arrays.equals(said, LEAVING));
+                    listener.accept(IpAddress.of(from.getAddress()).toString(), Arrays.equals(said, LEAVING));
                 }
             } catch (ClosedChannelException closed) {
                 return;

@@ -1,5 +1,6 @@
 package dev.troupe.service.loadbalancer;
 
+import dev.troupe.api.IpFamily;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.AddressRange;
 import dev.troupe.api.Failures;
@@ -27,27 +28,27 @@ import org.slf4j.LoggerFactory;
 final class AddressPools {
     private static final Logger LOG = LoggerFactory.getLogger(AddressPools.class);
 
-    private final List<AddressRange> reserved;
+    /** A range of IPv6 may be larger. Its other addresses are only assigned on request. */
+    private static final int MOST_CHOSEN = 1 << 16;
+
+    private final SortedMap<String, List<AddressRange>> reserved = new TreeMap<>();
     private final Map<String, Set<String>> nodes = new HashMap<>();
     private final SortedMap<String, Pool> pools = new TreeMap<>();
     private final Map<String, String> holders = new HashMap<>();
-    private final Map<String, String> held = new HashMap<>();
+    private final Map<Holder, String> held = new HashMap<>();
+
+    /** A Service has at most one address of each family. */
+    private record Holder(String service, IpFamily family) {}
 
     /** One range after the other, with a bit for each address in use. */
     private final class Pool {
-        private final List<AddressRange> ranges = new ArrayList<>();
+        private final List<AddressRange> ranges;
         private final List<BitSet> taken = new ArrayList<>();
         private final boolean automatic;
 
         private Pool(String name, JsonNode pool) {
-            for (String text : Json.texts(pool.at("/spec/addresses"))) {
-                try {
-                    ranges.add(AddressRange.parse(text));
-                    taken.add(new BitSet());
-                } catch (IllegalArgumentException malformed) {
-                    LOG.warn("IPAddressPool {} has an invalid range: {}", name, Failures.text(malformed));
-                }
-            }
+            this.ranges = ranges(name, pool);
+            ranges.forEach(_ -> taken.add(new BitSet()));
             this.automatic = pool.at("/spec/autoAssign").asBoolean(true);
         }
 
@@ -57,22 +58,25 @@ final class AddressPools {
 
         void mark(String address, boolean taking) {
             for (int i = 0; i < ranges.size(); i++) {
-                if (isIn(ranges.get(i), address)) {
-                    taken.get(i).set(Math.toIntExact(ranges.get(i).offset(IpAddress.parse(address))), taking);
+                long offset = ranges.get(i).offset(IpAddress.parse(address));
+                if (isIn(ranges.get(i), address) && offset < MOST_CHOSEN) {
+                    taken.get(i).set((int) offset, taking);
                 }
             }
         }
 
         /** The first free one, null if there is none. */
         @Nullable
-        String free() {
+        String free(IpFamily family) {
             for (int i = 0; i < ranges.size(); i++) {
                 AddressRange range = ranges.get(i);
                 int free = taken.get(i).nextClearBit(0);
-                while (free < range.size()) {
-                    String address = range.address(free).toString();
-                    if (!isReserved(address)) {
-                        return address;
+                while (IpFamily.of(range.first()) == family && free < Math.min(range.size(), MOST_CHOSEN)) {
+                    IpAddress address = range.address(free);
+                    // All routers of an IPv6 network answer for its first address (RFC 4291, section 2.6.1).
+                    boolean anycast = !address.isV4() && address.low() == 0;
+                    if (!anycast && !isReserved(address.toString())) {
+                        return address.toString();
                     }
                     free = taken.get(i).nextClearBit(free + 1);
                 }
@@ -83,7 +87,33 @@ final class AddressPools {
 
     /** @param reserved the ranges of pods and Services */
     AddressPools(List<AddressRange> reserved) {
-        this.reserved = List.copyOf(reserved);
+        reserve("", reserved);
+    }
+
+    /** The ranges of an IPAddressPool. */
+    static List<AddressRange> ranges(String name, JsonNode pool) {
+        List<AddressRange> ranges = new ArrayList<>();
+        for (String text : Json.texts(pool.at("/spec/addresses"))) {
+            try {
+                ranges.add(AddressRange.parse(text));
+            } catch (IllegalArgumentException malformed) {
+                LOG.warn("IPAddressPool {} has an invalid range: {}", name, Failures.text(malformed));
+            }
+        }
+        return ranges;
+    }
+
+    /** Sets the ranges that an object keeps for pods or Services. */
+    void reserve(String owner, List<AddressRange> ranges) {
+        if (ranges.isEmpty()) {
+            reserved.remove(owner);
+        } else {
+            reserved.put(owner, List.copyOf(ranges));
+        }
+    }
+
+    private Stream<AddressRange> reservedRanges() {
+        return reserved.values().stream().flatMap(List::stream);
     }
 
     /** Sets the addresses of a node; returns whether they have changed. */
@@ -92,13 +122,13 @@ final class AddressPools {
         return !addresses.equals(before == null ? Set.of() : before);
     }
 
-    /** False if the text is not an IPv4 address. */
+    /** False if the text is not an address. */
     private static boolean isIn(AddressRange range, String address) {
-        return IpAddress.readV4(address).filter(range::contains).isPresent();
+        return IpAddress.read(address).filter(range::contains).isPresent();
     }
 
     private boolean isReserved(String address) {
-        return reserved.stream().anyMatch(range -> isIn(range, address))
+        return reservedRanges().anyMatch(range -> isIn(range, address))
                 || nodes.values().stream().anyMatch(all -> all.contains(address));
     }
 
@@ -108,9 +138,9 @@ final class AddressPools {
         if (pool == null) {
             return "";
         }
-        Stream<String> ranges = reserved.stream()
+        Stream<String> ranges = reservedRanges()
                 .filter(range -> pool.ranges.stream().anyMatch(range::overlaps))
-                .map(AddressRange::toString);
+                .map(AddressRange::toString).distinct();
         Stream<String> addresses = nodes.values().stream()
                 .flatMap(Set::stream)
                 .filter(pool::contains)
@@ -130,25 +160,35 @@ final class AddressPools {
     }
 
     /**
-     * Assigns an address to a Service: its current one, if that is still allowed.
+     * Assigns an address of a family to a Service: its current one, if that is still allowed.
      *
      * @param current the one in its status, empty for none
      * @param wantedAddress the requested address, empty for any
      * @param wantedPool the requested pool, empty for any with automatic assignment
      * @throws NoSuchElementException with the reason if there is none for it
      */
-    String assign(String service, String current, String wantedAddress, String wantedPool) {
-        String before = held.getOrDefault(service, current);
+    String assign(String service, IpFamily family, String current, String wantedAddress, String wantedPool) {
+        Holder holder = new Holder(service, family);
+        String before = held.getOrDefault(holder, current);
         String chosen = before.isEmpty() || !suits(service, before, wantedAddress, wantedPool)
-                ? choose(service, wantedAddress, wantedPool)
+                ? choose(service, family, wantedAddress, wantedPool)
                 : before;
-        if (!chosen.equals(held.get(service))) {
-            release(service);
-            held.put(service, chosen);
+        if (!chosen.equals(held.get(holder))) {
+            release(service, family);
+            held.put(holder, chosen);
             holders.put(chosen, service);
             pools.values().forEach(pool -> pool.mark(chosen, true));
         }
         return chosen;
+    }
+
+    /** Records an address that a Service has already, unless another one has it too. */
+    void keep(String service, IpAddress address) {
+        String text = address.toString();
+        if (!holders.containsKey(text) && held.putIfAbsent(new Holder(service, IpFamily.of(address)), text) == null) {
+            holders.put(text, service);
+            pools.values().forEach(pool -> pool.mark(text, true));
+        }
     }
 
     private boolean suits(String service, String address, String wantedAddress, String wantedPool) {
@@ -159,11 +199,14 @@ final class AddressPools {
         return inPool && free && !isReserved(address) && (wantedAddress.isEmpty() || wantedAddress.equals(address));
     }
 
-    private String choose(String service, String wantedAddress, String wantedPool) {
+    private String choose(String service, IpFamily family, String wantedAddress, String wantedPool) {
         if (!wantedPool.isEmpty() && !pools.containsKey(wantedPool)) {
             throw new NoSuchElementException("there is no IPAddressPool \"" + wantedPool + "\"");
         }
         if (!wantedAddress.isEmpty()) {
+            if (IpAddress.read(wantedAddress).map(IpFamily::of).orElse(family) != family) {
+                throw new NoSuchElementException("\"" + wantedAddress + "\" is not of the Service's ipFamilies");
+            }
             if (suits(service, wantedAddress, wantedAddress, wantedPool)) {
                 return wantedAddress;
             }
@@ -172,7 +215,7 @@ final class AddressPools {
         for (Map.Entry<String, Pool> entry : pools.entrySet()) {
             Pool pool = entry.getValue();
             if (wantedPool.isEmpty() ? pool.automatic : entry.getKey().equals(wantedPool)) {
-                String free = pool.free();
+                String free = pool.free(family);
                 if (free != null) {
                     return free;
                 }
@@ -181,7 +224,7 @@ final class AddressPools {
         throw new NoSuchElementException(
                 pools.isEmpty()
                         ? "there is no IPAddressPool"
-                        : "no address is free in " + (wantedPool.isEmpty() ? "any IPAddressPool" : wantedPool));
+                        : "no " + family.apiName() + " address is free in " + (wantedPool.isEmpty() ? "any IPAddressPool" : wantedPool));
     }
 
     private String whyNot(String address) {
@@ -193,8 +236,8 @@ final class AddressPools {
     }
 
     /** Releases the address of a Service; returns whether it had one. */
-    boolean release(String service) {
-        String address = held.remove(service);
+    boolean release(String service, IpFamily family) {
+        String address = held.remove(new Holder(service, family));
         if (address != null) {
             holders.remove(address);
             pools.values().forEach(pool -> pool.mark(address, false));

@@ -1,5 +1,6 @@
 package dev.troupe.service.loadbalancer;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
@@ -35,15 +36,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the load balancers' addresses that are assigned to this node, and announces them by ARP. Nodes send each other
- * heartbeats on the link itself; each address belongs to one of the nodes that are present. A silent node loses its
+ * Adds the load balancers' addresses that are assigned to this node, and announces them on the link. Nodes send each
+ * other heartbeats on the link itself; each address belongs to one of the nodes that are present. A silent node loses its
  * addresses to others within {@link #SILENCE}, long before the cluster considers it dead. That is harmless if it lives,
  * because every node forwards packets for every Service to its pods.
  */
 public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAnnouncer.Command> {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(LoadBalancerAnnouncer.class), "load-balancer");
-    private static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
 
     private static final Duration BEAT = Duration.ofMillis(300);
     private static final Duration SILENCE = Duration.ofMillis(1600);
@@ -51,8 +51,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private final Parts parts;
     private final AddressUpdater addresses;
     private final AnnouncerPeers neighbours = new AnnouncerPeers(SILENCE);
-    private final Map<String, JsonNode> services = new HashMap<>();
-    private final Map<String, Map<String, Set<String>>> readyNodes = new HashMap<>();
+    private final BalancedServices services = new BalancedServices();
     private final Map<String, String> nodeNames = new HashMap<>();
     private final Set<String> excluded = new HashSet<>();
     private Set<String> present = Set.of();
@@ -114,7 +113,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(
                 parts.feed(),
-                List.of(Resources.SERVICES, Resources.ENDPOINT_SLICES, Resources.NODES),
+                Stream.concat(BalancedServices.RESOURCES.stream(), Stream.of(Resources.NODES)).toList(),
                 Changed::new,
                 new Complete());
         timers.startTimerAtFixedRate(new Beat(), BEAT);
@@ -185,46 +184,12 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     }
 
     private void changed(Change change) {
-        changed = true;
         ResourceKey key = change.object().key();
-        boolean deleted = change.type() == Change.Type.DELETED;
-        switch (key.resource()) {
-            case Resources.SERVICES -> {
-                JsonNode tree = change.object().tree();
-                String service = key.namespace() + "/" + key.name();
-                // A Service with a class has its address from another load balancer, which announces it.
-                boolean others =
-                        !Json.text(tree.path("spec"), "loadBalancerClass").isEmpty();
-                if (deleted || others || ServiceSpecs.balancers(tree).isEmpty()) {
-                    services.remove(service);
-                } else {
-                    services.put(service, tree);
-                }
-            }
-            case Resources.ENDPOINT_SLICES ->
-                sliceChanged(key.name(), change.object().view(), deleted);
-            default -> nodeChanged(key.name(), change.object().asNode(), deleted);
-        }
-    }
-
-    private void sliceChanged(String name, JsonNode slice, boolean deleted) {
-        Map<String, Set<String>> ofService =
-                readyNodes.computeIfAbsent(ServiceSpecs.owner(slice), owner -> new HashMap<>());
-        Set<String> nodes = new HashSet<>();
-        if (!deleted) {
-            for (JsonNode endpoint : slice.path("endpoints")) {
-                if (endpoint.at("/conditions/ready").asBoolean(true)) {
-                    nodes.add(Json.text(endpoint, "nodeName"));
-                }
-            }
-        }
-        if (nodes.isEmpty()) {
-            ofService.remove(name);
+        if (key.resource().equals(Resources.NODES)) {
+            nodeChanged(key.name(), change.object().asNode(), change.type() == Change.Type.DELETED);
+            changed = true;
         } else {
-            ofService.put(name, nodes);
-        }
-        if (ofService.isEmpty()) {
-            readyNodes.remove(ServiceSpecs.owner(slice));
+            changed |= services.changed(change);
         }
     }
 
@@ -235,8 +200,8 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             neighbours.gone(name);
             return;
         }
-        ServiceSpecs.nodeAddresses(node).forEach(address -> nodeNames.put(address.toString(), name));
-        if (node.metadata().labels().containsKey(EXCLUDED)) {
+        node.status().internalIPs().stream().flatMap(text -> IpAddress.read(text).stream()).forEach(address -> nodeNames.put(address.toString(), name));
+        if (node.metadata().labels().containsKey(BalancedServices.EXCLUDED)) {
             excluded.add(name);
         }
     }
@@ -272,26 +237,25 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
 
     private Set<String> mine() {
         Set<String> mine = new TreeSet<>();
-        services.forEach((name, service) -> {
-            Set<String> candidates = candidates(name, service);
-            for (IpAddress address : ServiceSpecs.balancers(service)) {
-                if (AddressAssignment.owner(address.toString(), candidates)
-                        .filter(parts.node()::equals)
-                        .isPresent()) {
-                    mine.add(address.toString());
-                }
+        for (BalancedServices.Address address : services.addresses()) {
+            String text = address.ip().toString();
+            if (AddressAssignment.owner(text, candidates(address))
+                    .filter(parts.node()::equals)
+                    .isPresent()) {
+                mine.add(text);
             }
-        });
+        }
         return mine;
     }
 
-    private Set<String> candidates(String name, JsonNode service) {
+    private Set<String> candidates(BalancedServices.Address address) {
+        if (address.routed()) {
+            return Set.of();
+        }
         Set<String> candidates = new HashSet<>(present);
         candidates.removeAll(excluded);
-        if (Json.text(service.path("spec"), "externalTrafficPolicy").equals("Local")) {
-            Set<String> ready = new HashSet<>();
-            readyNodes.getOrDefault(name, Map.of()).values().forEach(ready::addAll);
-            candidates.retainAll(ready);
+        if (address.local()) {
+            candidates.retainAll(address.readyNodes());
         }
         return candidates;
     }

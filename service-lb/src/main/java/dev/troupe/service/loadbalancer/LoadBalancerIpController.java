@@ -1,5 +1,10 @@
 package dev.troupe.service.loadbalancer;
 
+import java.util.LinkedHashSet;
+import java.util.Arrays;
+import java.util.ArrayList;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpFamily;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,8 +38,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Assigns addresses from pools to Services of the type LoadBalancer, and writes them into their status. A Service keeps
- * the address in its status as long as a pool has it, so a restarted controller changes nothing.
+ * Assigns an address of each of its families to a Service of the type LoadBalancer, and writes them into its status. It
+ * keeps an address in its status as long as a pool has it, so a restarted controller changes nothing.
  */
 public final class LoadBalancerIpController implements Reconciler<String> {
     /** Names the pool from which a Service wants an address. */
@@ -72,6 +77,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
     public List<FeedFilter> watched() {
         return List.of(
                 FeedFilter.of(Resources.NODES),
+                FeedFilter.of(Resources.SERVICE_CIDRS),
                 FeedFilter.of(Resources.IP_ADDRESS_POOLS),
                 FeedFilter.of(Resources.SERVICES));
     }
@@ -81,6 +87,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         switch (change.object().key().resource()) {
             case Resources.IP_ADDRESS_POOLS -> poolChanged(change, queue);
             case Resources.NODES -> nodeChanged(change, queue);
+            case Resources.SERVICE_CIDRS -> serviceCidrChanged(change, queue);
             default -> serviceChanged(change, queue);
         }
     }
@@ -88,6 +95,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
     @Override
     public void synced(Consumer<String> queue) {
         complete = true;
+        services.keySet().forEach(this::keepAddresses);
         queueAll(queue);
     }
 
@@ -104,10 +112,20 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         queueAll(queue);
     }
 
+    private void serviceCidrChanged(Change change, Consumer<String> queue) {
+        List<AddressRange> ranges = Json.texts(change.object().view().at("/spec/cidrs")).stream()
+                .flatMap(text -> IpNetwork.around(text).stream())
+                .map(AddressRange::of)
+                .toList();
+        pools.reserve(change.object().key().toString(), change.type() == Change.Type.DELETED ? List.of() : ranges);
+        queueAll(queue);
+    }
+
     private void nodeChanged(Change change, Consumer<String> queue) {
         Set<String> addresses = change.type() == Change.Type.DELETED
                 ? Set.of()
-                : ServiceSpecs.nodeAddresses(change.object().asNode()).stream()
+                : change.object().asNode().status().internalIPs().stream()
+                        .flatMap(text -> IpAddress.read(text).stream())
                         .map(IpAddress::toString)
                         .collect(Collectors.toSet());
         if (pools.node(change.object().key().name(), addresses)) {
@@ -127,19 +145,18 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         }
     }
 
-    /** Services with an address come first, so that it is not assigned to another one before. */
     private void queueAll(Consumer<String> queue) {
         if (!complete) {
             return;
         }
         poolObjects.forEach(this::warn);
-        List<String> all = List.copyOf(services.keySet());
-        all.stream().filter(name -> !current(name).isEmpty()).forEach(queue);
-        all.stream().filter(name -> current(name).isEmpty()).forEach(queue);
+        List.copyOf(services.keySet()).forEach(queue);
     }
 
-    private String current(String service) {
-        return address(Objects.requireNonNull(services.get(service)).tree());
+    /** Before anything is assigned, so that no Service gets the address in another one's status. */
+    private void keepAddresses(String name) {
+        JsonNode service = Objects.requireNonNull(services.get(name)).view();
+        ServiceSpecs.balancers(service).forEach(address -> pools.keep(name, address));
     }
 
     private void serviceChanged(Change change, Consumer<String> queue) {
@@ -154,7 +171,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
             }
         } else if (services.remove(name) != null) {
             waiting.remove(name);
-            pools.release(name);
+            Arrays.stream(IpFamily.values()).forEach(family -> pools.release(name, family));
             waiting.keySet().forEach(queue); // an address may be free now
         }
     }
@@ -166,9 +183,21 @@ public final class LoadBalancerIpController implements Reconciler<String> {
                 && Json.text(spec, "loadBalancerClass").isEmpty();
     }
 
-    private static String address(JsonNode service) {
-        List<IpAddress> addresses = ServiceSpecs.balancers(service);
-        return addresses.isEmpty() ? "" : addresses.getFirst().toString();
+    /** The primary family comes first. */
+    private static List<IpFamily> families(JsonNode service) {
+        List<IpFamily> families = Json.texts(service.at("/spec/ipFamilies")).stream()
+                .flatMap(name -> IpFamily.named(name).stream())
+                .toList();
+        return families.isEmpty() ? List.of(IpFamily.V4) : families;
+    }
+
+    /** {@code loadBalancerIP} concerns its own family. One that fits none fails for all. */
+    private static String wanted(JsonNode service, IpFamily family) {
+        String text = Json.text(service.path("spec"), "loadBalancerIP");
+        return IpAddress.read(text)
+                .filter(address -> families(service).contains(IpFamily.of(address)))
+                .map(address -> IpFamily.of(address) == family ? address.toString() : "")
+                .orElse(text);
     }
 
     @Override
@@ -178,24 +207,37 @@ public final class LoadBalancerIpController implements Reconciler<String> {
             return ReconcileResult.nothing();
         }
         JsonNode tree = service.tree();
-        String current = address(tree);
+        List<IpAddress> current = ServiceSpecs.balancers(tree);
+        List<IpAddress> given = new ArrayList<>();
+        Set<String> problems = new LinkedHashSet<>();
         String pool = ObjectMetaView.of(tree).annotation(POOL_ANNOTATION);
-        try {
-            String given = pools.assign(name, current, Json.text(tree.path("spec"), "loadBalancerIP"), pool);
-            waiting.remove(name);
-            freed |= !current.isEmpty() && !current.equals(given);
-            return ServiceSpecs.balancers(tree).equals(List.of(IpAddress.parse(given)))
-                    ? ReconcileResult.nothing()
-                    : write(service, given);
-        } catch (NoSuchElementException none) {
-            freed |= pools.release(name);
-            String why = Failures.text(none);
-            if (!why.equals(waiting.put(name, why))) {
-                parts.events()
-                        .record(service, "", "Warning", "AllocationFailed", "Failed to allocate IP: " + why, COMPONENT);
+        for (IpFamily family : families(tree)) {
+            String has = current.stream()
+                    .filter(address -> IpFamily.of(address) == family)
+                    .findFirst()
+                    .map(IpAddress::toString)
+                    .orElse("");
+            try {
+                given.add(IpAddress.parse(pools.assign(name, family, has, wanted(tree, family), pool)));
+            } catch (NoSuchElementException none) {
+                problems.add(Failures.text(none));
             }
-            return current.isEmpty() ? ReconcileResult.nothing() : write(service, "");
         }
+        for (IpFamily family : IpFamily.values()) {
+            if (given.stream().map(IpFamily::of).noneMatch(family::equals)) {
+                freed |= pools.release(name, family);
+            }
+        }
+        // A Service that waits itself is queued again, and its status may not be written yet.
+        freed |= problems.isEmpty() && !given.containsAll(current);
+        String why = String.join("; ", problems);
+        if (why.isEmpty()) {
+            waiting.remove(name);
+        } else if (!why.equals(waiting.put(name, why))) {
+            parts.events()
+                    .record(service, "", "Warning", "AllocationFailed", "Failed to allocate IP: " + why, COMPONENT);
+        }
+        return current.equals(given) ? ReconcileResult.nothing() : write(service, given);
     }
 
     @Override
@@ -206,15 +248,13 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         }
     }
 
-    private CompletionStage<ReconcileResult> write(StoredObject service, String address) {
+    private CompletionStage<ReconcileResult> write(StoredObject service, List<IpAddress> addresses) {
         ObjectNode patch = Json.object();
         ArrayNode ingress = patch.putObject("status").putObject("loadBalancer").putArray("ingress");
-        if (!address.isEmpty()) {
-            ingress.addObject().put("ip", address).put("ipMode", "VIP");
-        }
+        addresses.forEach(address -> ingress.addObject().put("ip", address.toString()).put("ipMode", "VIP"));
         return ReconcileResult.of(writer.status(service.key(), patch).whenComplete((written, failure) -> {
-            if (failure == null && !address.isEmpty()) {
-                String note = "Assigned IP [\"" + address + "\"]";
+            if (failure == null && !addresses.isEmpty()) {
+                String note = addresses.stream().map(IpAddress::toString).collect(Collectors.joining("\" \"", "Assigned IP [\"", "\"]"));
                 parts.events().record(service, "", "Normal", "IPAllocated", note, COMPONENT);
             }
         }));

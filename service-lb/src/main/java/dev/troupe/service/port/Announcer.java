@@ -6,7 +6,7 @@ public interface Announcer {
     /**
      * Adds the address and announces it to everybody on the link, so that packets for it arrive here.
      *
-     * @param address an IPv4 address that no other machine holds now
+     * @param address an address of either family that no other machine holds now
      * @throws java.io.UncheckedIOException if the host refuses
      */
     void take(String address);

@@ -12,7 +12,7 @@ public interface BalancerLink {
      */
     void take(String address);
 
-    /** Announces the address once more, since neighbours may have an old ARP entry. */
+    /** Announces the address once more, since neighbours may have an old entry. */
     void announce(String address);
 
     /** Removes the address; does nothing if the machine does not have it. */

@@ -1,5 +1,7 @@
 package dev.troupe.service.loadbalancer;
 
+import static dev.troupe.api.IpFamily.V4;
+import static dev.troupe.api.IpFamily.V6;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +29,19 @@ class AddressPoolsTest {
     }
 
     private String any(String service) {
-        return pools.assign(service, "", "", "");
+        return pools.assign(service, V4, "", "", "");
+    }
+
+    @Test
+    void aWholeIpv6NetworkIsAPool() {
+        pools.put("six", pool(true, "2001:db8::/64"));
+        assertThat(pools.assign("a/1", V6, "", "", "")).isEqualTo("2001:db8::1");
+        assertThat(any("a/1")).isEqualTo("10.0.0.240");
+        String far = "2001:db8::ffff:0:0:1";
+        assertThat(pools.assign("a/2", V6, "", far, "")).isEqualTo(far);
+        assertThatThrownBy(() -> pools.assign("a/3", V6, "", far, "")).hasMessageContaining("taken by Service a/2");
+        assertThatThrownBy(() -> pools.assign("a/3", V4, "", far, "")).hasMessageContaining("ipFamilies");
+        assertThatThrownBy(() -> pools.assign("a/3", V6, "", "", "main")).hasMessage("no IPv6 address is free in main");
     }
 
     @Test
@@ -39,34 +53,34 @@ class AddressPoolsTest {
         assertThat(any("a/1")).as("asked again").isEqualTo("10.0.0.240");
         assertThatThrownBy(() -> any("a/5"))
                 .isInstanceOf(NoSuchElementException.class)
-                .hasMessageContaining("no address is free");
-        pools.release("a/2");
+                .hasMessageContaining("no IPv4 address is free");
+        pools.release("a/2", V4);
         assertThat(any("a/5")).isEqualTo("10.0.0.241");
     }
 
     @Test
     void aServiceKeepsWhatItsStatusSays() {
-        assertThat(pools.assign("a/1", "10.0.1.9", "", "")).isEqualTo("10.0.1.9");
-        assertThat(pools.assign("a/2", "10.0.1.9", "", "")).isEqualTo("10.0.0.240");
+        assertThat(pools.assign("a/1", V4, "10.0.1.9", "", "")).isEqualTo("10.0.1.9");
+        assertThat(pools.assign("a/2", V4, "10.0.1.9", "", "")).isEqualTo("10.0.0.240");
         pools.put("main", pool(true, "10.0.3.0/30"));
-        assertThat(pools.assign("a/1", "10.0.1.9", "", ""))
+        assertThat(pools.assign("a/1", V4, "10.0.1.9", "", ""))
                 .as("its address is in no pool any more")
                 .isEqualTo("10.0.3.0");
     }
 
     @Test
     void aServiceMayAskForAnAddressOrAPool() {
-        assertThat(pools.assign("a/1", "", "10.0.1.8", "")).isEqualTo("10.0.1.8");
-        assertThatThrownBy(() -> pools.assign("a/2", "", "10.0.1.8", "")).hasMessageContaining("taken by Service a/1");
-        assertThatThrownBy(() -> pools.assign("a/2", "", "10.9.9.9", "")).hasMessageContaining("in no IPAddressPool");
-        assertThat(pools.assign("a/2", "", "", "special")).isEqualTo("10.0.2.1");
-        assertThatThrownBy(() -> pools.assign("a/3", "", "", "none")).hasMessageContaining("there is no IPAddressPool");
+        assertThat(pools.assign("a/1", V4, "", "10.0.1.8", "")).isEqualTo("10.0.1.8");
+        assertThatThrownBy(() -> pools.assign("a/2", V4, "", "10.0.1.8", "")).hasMessageContaining("taken by Service a/1");
+        assertThatThrownBy(() -> pools.assign("a/2", V4, "", "10.9.9.9", "")).hasMessageContaining("in no IPAddressPool");
+        assertThat(pools.assign("a/2", V4, "", "", "special")).isEqualTo("10.0.2.1");
+        assertThatThrownBy(() -> pools.assign("a/3", V4, "", "", "none")).hasMessageContaining("there is no IPAddressPool");
     }
 
     @Test
     void oneThatAsksForAnotherAddressGivesTheFirstBack() {
         any("a/1");
-        assertThat(pools.assign("a/1", "10.0.0.240", "10.0.1.9", "")).isEqualTo("10.0.1.9");
+        assertThat(pools.assign("a/1", V4, "10.0.0.240", "10.0.1.9", "")).isEqualTo("10.0.1.9");
         assertThat(any("a/2")).isEqualTo("10.0.0.240");
     }
 
@@ -77,14 +91,14 @@ class AddressPoolsTest {
         pools.node("node-1", Set.of("10.16.255.254"));
         assertThat(any("a/1")).isEqualTo("10.16.255.255");
         assertThat(any("a/2")).isEqualTo("10.18.0.1");
-        assertThatThrownBy(() -> pools.assign("a/3", "", "10.17.0.0", ""))
+        assertThatThrownBy(() -> pools.assign("a/3", V4, "", "10.17.0.0", ""))
                 .hasMessage("\"10.17.0.0\" is an address of pods, Services or a node");
         assertThat(pools.reservedIn("wide")).isEqualTo("10.17.0.0-10.17.255.255, 10.16.255.254");
         assertThat(pools.reservedIn("special")).isEmpty();
 
         assertThat(pools.node("node-2", Set.of("10.18.0.1"))).isTrue();
         assertThat(pools.node("node-2", Set.of("10.18.0.1"))).isFalse();
-        assertThat(pools.assign("a/2", "10.18.0.1", "", ""))
+        assertThat(pools.assign("a/2", V4, "10.18.0.1", "", ""))
                 .as("its address is a new node's")
                 .isEqualTo("10.18.0.2");
     }

@@ -68,6 +68,22 @@ class LoadBalancerIpControllerTest {
     }
 
     @Test
+    void aServiceHasAnAddressOfEachOfItsFamilies() {
+        cluster.create(pool("four", "10.0.0.240/30"));
+        ObjectNode web = service("web");
+        web.withArray("/spec/ipFamilies").add("IPv6").add("IPv4");
+        web.withObject("/spec").put("loadBalancerIP", "10.0.0.242");
+        cluster.create(web);
+        await().atMost(TIMEOUT).until(() -> addresses().equals(List.of("10.0.0.242")));
+        assertThat(events.messages("AllocationFailed"))
+                .contains("Failed to allocate IP: no IPv6 address is free in any IPAddressPool");
+        cluster.create(pool("six", "2001:db8::/64"));
+        await().atMost(TIMEOUT).until(() -> addresses().equals(List.of("2001:db8::1", "10.0.0.242")));
+        cluster.edit(WEB, service -> service.withObject("/spec").put("loadBalancerIP", "").withArray("ipFamilies").remove(1));
+        await().atMost(TIMEOUT).until(() -> addresses().equals(List.of("2001:db8::1")));
+    }
+
+    @Test
     void onlyWhatItGaveStaysInTheStatus() {
         cluster.create(pool("main", "10.0.0.240/30"));
         cluster.create(service("web"));

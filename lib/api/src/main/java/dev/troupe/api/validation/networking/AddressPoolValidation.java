@@ -13,8 +13,14 @@ import java.util.List;
 
 /** Validates IPAddressPools: valid ranges without common addresses. */
 public final class AddressPoolValidation implements KindValidation {
-    /** The maximum number of addresses: the allocator uses a bit for each. */
+    /** The maximum number of IPv4 addresses: the allocator uses a bit for each. */
     private static final long MOST = 1 << 16;
+
+    private static final List<String> ANNOUNCEMENTS = List.of("BGP", "Link");
+
+    /** Loopback and IPv4 in IPv6, link-local, multicast. */
+    private static final List<AddressRange> SPECIAL =
+            List.of(AddressRange.parse("::/64"), AddressRange.parse("fe80::/10"), AddressRange.parse("ff00::/8"));
 
     @Override
     public NameRule names() {
@@ -28,6 +34,10 @@ public final class AddressPoolValidation implements KindValidation {
         if (addresses.isEmpty()) {
             errors.required(all, "");
         }
+        String announce = Fields.text(Fields.object(pool, "spec"), "announce");
+        if (!announce.isEmpty() && !ANNOUNCEMENTS.contains(announce)) {
+            errors.notSupported(Path.SPEC.child("announce"), announce, ANNOUNCEMENTS);
+        }
         List<AddressRange> ranges = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
             String text = Fields.text(addresses.get(i));
@@ -38,10 +48,12 @@ public final class AddressPoolValidation implements KindValidation {
                 errors.invalid(
                         all.index(i),
                         text,
-                        "must be a range of IPv4 addresses, (e.g. 192.168.10.0/28 or 192.168.10.240-192.168.10.250)");
+                        "must be a range of IP addresses, (e.g. 192.168.10.0/28, 192.168.10.240-192.168.10.250 or 2001:db8::/112)");
                 continue;
             }
-            if (range.size() > MOST) {
+            if (SPECIAL.stream().anyMatch(range::overlaps)) {
+                errors.invalid(all.index(i), text, "must not contain loopback, link-local or multicast addresses");
+            } else if (range.first().isV4() && range.size() > MOST) {
                 errors.invalid(all.index(i), text, "must have at most " + MOST + " addresses");
             } else if (ranges.stream().anyMatch(range::overlaps)) {
                 errors.invalid(all.index(i), text, "must not overlap with another range of the pool");

@@ -1,0 +1,122 @@
+package dev.troupe.service.loadbalancer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.AddressRange;
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.service.plan.ServiceSpecs;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The addresses of Troupe's load balancers, how each is announced, and where its endpoints are. */
+public final class BalancedServices {
+    /** The resources whose changes it needs. */
+    public static final List<String> RESOURCES =
+            List.of(Resources.IP_ADDRESS_POOLS, Resources.SERVICES, Resources.ENDPOINT_SLICES);
+
+    /** A node with this label announces no address. */
+    public static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
+
+    private final Map<String, Balancer> services = new HashMap<>();
+    private final Map<String, Map<String, Slice>> slices = new HashMap<>();
+    private final Map<String, List<AddressRange>> routedPools = new HashMap<>();
+
+    private record Balancer(List<IpAddress> addresses, boolean local) {}
+
+    private record Slice(String addressType, Set<String> readyNodes) {}
+
+    /**
+     * An address of a Service.
+     *
+     * @param routed whether BGP announces it, and not ARP or neighbour discovery
+     * @param local whether the Service has {@code externalTrafficPolicy: Local}
+     * @param readyNodes the nodes with ready endpoints of the address's family; "" for an endpoint without a node
+     */
+    public record Address(IpAddress ip, boolean routed, boolean local, Set<String> readyNodes) {}
+
+    /** Takes a change of one of the {@link #RESOURCES}; returns whether {@link #addresses} may have changed. */
+    public boolean changed(Change change) {
+        JsonNode object = change.object().view();
+        boolean deleted = change.type() == Change.Type.DELETED;
+        String name = change.object().key().name();
+        return switch (change.object().key().resource()) {
+            case Resources.SERVICES -> serviceChanged(object, deleted);
+            case Resources.ENDPOINT_SLICES -> sliceChanged(name, object, deleted);
+            default -> {
+                routedPools.remove(name);
+                if (!deleted && Json.text(object.path("spec"), "announce").equals("BGP")) {
+                    routedPools.put(name, AddressPools.ranges(name, object));
+                }
+                yield true;
+            }
+        };
+    }
+
+    private boolean serviceChanged(JsonNode service, boolean deleted) {
+        JsonNode spec = service.path("spec");
+        List<IpAddress> addresses = ServiceSpecs.balancers(service);
+        // A Service with a class has its address from another load balancer, which announces it.
+        if (deleted
+                || addresses.isEmpty()
+                || !Json.text(spec, "loadBalancerClass").isEmpty()) {
+            return services.remove(ServiceSpecs.name(service)) != null;
+        }
+        boolean local = Json.text(spec, "externalTrafficPolicy").equals("Local");
+        services.put(ServiceSpecs.name(service), new Balancer(addresses, local));
+        return true;
+    }
+
+    private boolean sliceChanged(String name, JsonNode slice, boolean deleted) {
+        Set<String> nodes = new HashSet<>();
+        for (JsonNode endpoint : slice.path("endpoints")) {
+            // With publishNotReadyAddresses a terminating endpoint is ready too.
+            if (endpoint.at("/conditions/ready").asBoolean(true)
+                    && !endpoint.at("/conditions/terminating").asBoolean(false)) {
+                nodes.add(Json.text(endpoint, "nodeName"));
+            }
+        }
+        String owner = ServiceSpecs.owner(slice);
+        Map<String, Slice> ofService = slices.computeIfAbsent(owner, _ -> new HashMap<>());
+        if (deleted || nodes.isEmpty()) {
+            ofService.remove(name);
+        } else {
+            ofService.put(name, new Slice(Json.text(slice, "addressType"), nodes));
+        }
+        if (ofService.isEmpty()) {
+            slices.remove(owner);
+        }
+        return services.containsKey(owner);
+    }
+
+    /** The addresses of all Services. */
+    public List<Address> addresses() {
+        List<Address> all = new ArrayList<>();
+        services.forEach((name, balancer) -> {
+            for (IpAddress ip : balancer.addresses()) {
+                all.add(new Address(ip, isRouted(ip), balancer.local(), readyNodes(name, IpFamily.of(ip))));
+            }
+        });
+        return all;
+    }
+
+    private boolean isRouted(IpAddress ip) {
+        return routedPools.values().stream().flatMap(List::stream).anyMatch(range -> range.contains(ip));
+    }
+
+    private Set<String> readyNodes(String service, IpFamily family) {
+        Set<String> nodes = new HashSet<>();
+        for (Slice slice : slices.getOrDefault(service, Map.of()).values()) {
+            if (slice.addressType().equals(family.apiName())) {
+                nodes.addAll(slice.readyNodes());
+            }
+        }
+        return nodes;
+    }
+}
