@@ -198,6 +198,11 @@ metadata: {name: sample}
 spec: {cidrs: [10.96.0.0/16]}
 ---
 apiVersion: troupe.dev/v1
+kind: BGPPeer
+metadata: {name: sample}
+spec: {address: 192.168.10.1, peerASN: 64512, localASN: 4200000000, bfd: {enabled: false}}
+---
+apiVersion: troupe.dev/v1
 kind: IPAddressPool
 metadata: {name: sample}
 spec: {addresses: [192.168.10.0/28], autoAssign: false}

@@ -488,6 +488,12 @@ roles:
       - read core services
       - read,delete networking.k8s.io ipaddresses
     accounts: [kube-system/service-ip-repair-controller]
+  system:controller:bgp-peer-controller:
+    rules:
+      - list,watch core nodes
+      - read troupe.dev bgppeers
+      - update,patch troupe.dev bgppeers/status
+    accounts: [kube-system/bgp-peer-controller]
   system:controller:ingress-status-controller:
     rules:
       - read networking.k8s.io ingresses

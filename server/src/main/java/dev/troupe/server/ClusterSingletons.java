@@ -34,6 +34,7 @@ import dev.troupe.scheduler.TaintEviction;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.allocator.ServiceAllocationRepairer;
 import dev.troupe.service.allocator.ServiceCidrController;
+import dev.troupe.service.bgp.BgpPeerStatusController;
 import dev.troupe.service.endpoints.EndpointsController;
 import dev.troupe.service.gateway.GatewayController;
 import dev.troupe.service.ingress.IngressStatusController;
@@ -144,6 +145,7 @@ final class ClusterSingletons {
         started.once("load-balancer-controller", LoadBalancerIpController.create(ranges.reserved(), parts));
         // No checks in /readyz: they would fail while the oldest node still runs a version without these.
         started.spawn("service-cidrs", ServiceCidrController.create(ranges.clusterIps(parts::feed), parts));
+        started.spawn("bgp-peer-controller", BgpPeerStatusController.create(parts));
         started.spawn("resource-claims", ResourceClaimController.create(parts));
         started.spawn("device-taint-eviction", DeviceTaintEviction.create(parts));
         started.spawn("gateway-controller", GatewayController.create(parts));

@@ -250,7 +250,18 @@ final class NodeRuntime {
                     new Reachability(lease, feed::catchUp, new MachineProbe(settings.endpointPort()));
             TakenPorts taken = new TakenPorts();
             NetworkContext context = new NetworkContext(
-                    system, node, settings, objects, feed, events, omissions, reachability, taken, clock, blocking);
+                    system,
+                    node,
+                    settings,
+                    objects,
+                    feed,
+                    events,
+                    omissions,
+                    reachability,
+                    lease,
+                    taken,
+                    clock,
+                    blocking);
             pods.start(context, statics.feedWithOwnKeys(feed));
             PortCondition.keep(system, node.name(), taken::told, objects, feed, clock);
         });

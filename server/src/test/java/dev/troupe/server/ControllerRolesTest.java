@@ -99,6 +99,8 @@ class ControllerRolesTest {
             Map.entry("IngressStatusController", List.of("system:controller:ingress-status-controller")),
             Map.entry("ServiceAllocationRepairer", List.of("system:controller:service-ip-repair-controller")),
             Map.entry("ServiceCidrController", List.of("system:controller:service-cidrs-controller")),
+            Map.entry("BgpPeerStatusController", List.of("system:controller:bgp-peer-controller")),
+            Map.entry("BgpSpeaker", List.of("system:node")),
             Map.entry("LoadBalancerIpController", List.of("system:controller:service-controller")),
             Map.entry("NodeLifecycleController", List.of("system:controller:node-controller")),
             Map.entry("LostNodePods", List.of("system:controller:pod-garbage-collector")),

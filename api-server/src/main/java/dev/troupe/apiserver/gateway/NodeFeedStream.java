@@ -12,6 +12,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.CaRotationKeys;
+import dev.troupe.protocol.network.BgpPeers;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.IngressClasses;
@@ -46,6 +47,8 @@ final class NodeFeedStream {
             Resources.SERVICES,
             Resources.ENDPOINT_SLICES,
             Resources.SERVICE_CIDRS,
+            Resources.IP_ADDRESS_POOLS,
+            Resources.BGP_PEERS,
             Resources.NETWORK_POLICIES,
             Resources.INGRESS_CLASSES,
             Resources.INGRESSES,
@@ -206,7 +209,16 @@ final class NodeFeedStream {
                             line(out, change.type(), change.object());
                         }
                     }
-                    case Resources.NODES -> line(out, change.type(), NodeFilter.toldTo(node, change.object()));
+                    case Resources.NODES -> {
+                        if (change.object().key().name().equals(node)) {
+                            appendBgpPasswords(out);
+                        }
+                        line(out, change.type(), NodeFilter.toldTo(node, change.object()));
+                    }
+                    case Resources.BGP_PEERS -> {
+                        appendBgpPasswords(out);
+                        line(out, change.type(), change.object());
+                    }
                     case Resources.INGRESSES -> {
                         appendSecrets(out, change.object().key());
                         line(out, change.type(), change.object());
@@ -255,6 +267,11 @@ final class NodeFeedStream {
                 .map(IngressClasses::secrets)
                 .orElse(Set.of());
         appendNeeds(out, key, wanted);
+    }
+
+    /** Only those of the peers that select the node. */
+    private void appendBgpPasswords(Buffer out) {
+        appendNeeds(out, ResourceKey.clusterScoped(Resources.NODES, node), BgpPeers.secretsOf(node, feed));
     }
 
     /** A class or a grant can change what any Gateway may use. */

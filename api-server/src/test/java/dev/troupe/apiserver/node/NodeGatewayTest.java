@@ -127,6 +127,25 @@ final class NodeGatewayTest {
         }
     }
 
+    @Test
+    void tellsThePasswordOfABgpPeerWhileItSelectsTheNode() throws Exception {
+        server.cluster.create(WorkerFixture.object("Secret", "kube-system", "router"));
+        server.cluster.create((ObjectNode) Json.read("""
+                {"apiVersion": "troupe.dev/v1", "kind": "BGPPeer", "metadata": {"name": "tor"},
+                 "spec": {"passwordSecretName": "router", "nodeSelector": {"matchLabels": {"rack": "a"}}}}
+                """));
+        ResourceKey node = ResourceKey.clusterScoped("nodes", "w1");
+        try (Feed feed = worker.listen()) {
+            assertThat(untilSynced(feed))
+                    .contains("ADDED bgppeers.troupe.dev/tor")
+                    .doesNotContain("ADDED secrets/router");
+            server.cluster.edit(node, own -> own.withObject("/metadata/labels").put("rack", "a"));
+            assertThat(Feed.text(feed.until(text -> !text.startsWith("HEAD")))).isEqualTo("ADDED secrets/router");
+            server.cluster.edit(node, own -> own.withObject("/metadata/labels").put("rack", "b"));
+            feed.until(text -> text.equals("DELETED secrets/router"));
+        }
+    }
+
     /** Workers receive only those fields of other nodes' pods that network policies use. */
     @Test
     void tellsOfOthersPodsAndNamespacesWhatPoliciesAskOfThem() throws Exception {

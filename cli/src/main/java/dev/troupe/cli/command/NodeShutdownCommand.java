@@ -13,6 +13,7 @@ import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,12 +73,22 @@ public final class NodeShutdownCommand implements Callable<Integer> {
             return 0;
         }
         try {
+            endBgp(run);
             stopContainers(config, settings, threads);
             new StandInProcess(run).end();
         } finally {
             EmbeddedPostgres.stopRunning(Path.of(config.getString("troupe.persistence.embedded.directory")));
         }
         return 0;
+    }
+
+    /** Routers must know before the last containers stop. A failure must not keep those from stopping. */
+    private static void endBgp(Path run) {
+        try {
+            new BirdProcess(run).stop();
+        } catch (IOException e) {
+            LOG.warn("cannot end the BGP sessions", e);
+        }
     }
 
     /** systemctl asks process 1 directly, without logind or D-Bus. */

@@ -15,6 +15,7 @@ import dev.troupe.node.pod.SystemdSlices;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.network.HostNetwork;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
@@ -88,6 +89,7 @@ public final class Reset {
 
     /** Stops the node's containers, its own runtime and the embedded database, and clears the host's network; files stay. */
     public void stop() throws IOException {
+        new BirdProcess(layout.run()).stop();
         new StandInProcess(layout.run()).end();
         Path containerd = layout.containerd();
         Optional<Path> cniConfig = stopContainers();

@@ -9,6 +9,7 @@ import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.network.EncryptionWiring;
+import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
@@ -63,6 +64,7 @@ final class NodeCleanup {
     /** Stops the containers, their runtime and the database. */
     void stop() {
         try {
+            new BirdProcess(directory.runtimeDirectory(node.name())).stop();
             new StandInProcess(directory.runtimeDirectory(node.name())).end();
             EncryptionWiring.endProcess(
                     NodeConfiguration.networkName(cluster, node), directory.runtimeDirectory(node.name()));

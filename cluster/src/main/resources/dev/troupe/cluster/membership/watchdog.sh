@@ -135,6 +135,7 @@ while :; do
       [ "$address" = - ] || withdraw
       # The addresses of load balancers, which other nodes have already taken over.
       ip addr flush dev lo label lo:troupe 2>/dev/null
+      ip -o -6 addr show | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
     fi
     held=false
     stop_due_pods

@@ -1,7 +1,7 @@
 package dev.troupe.api;
 
-import java.nio.ByteBuffer;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 
 /**
  * A range of addresses of one family for pools, which need not be a network. Both ends are included.
@@ -67,11 +67,19 @@ public record AddressRange(IpAddress first, IpAddress last) {
 
     /** The offset of an address in the range, at most {@link Long#MAX_VALUE}. */
     public long offset(IpAddress address) {
-        return number(address).subtract(number(first)).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+        return number(address)
+                .subtract(number(first))
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 
     private static BigInteger number(IpAddress address) {
-        return new BigInteger(1, ByteBuffer.allocate(2 * Long.BYTES).putLong(address.high()).putLong(address.low()).array());
+        return new BigInteger(
+                1,
+                ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(address.high())
+                        .putLong(address.low())
+                        .array());
     }
 
     private static IpAddress plus(IpAddress address, BigInteger offset) {

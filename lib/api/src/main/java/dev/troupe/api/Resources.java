@@ -6,6 +6,7 @@ package dev.troupe.api;
  */
 public final class Resources {
     public static final String API_SERVICES = "apiservices.apiregistration.k8s.io";
+    public static final String BGP_PEERS = "bgppeers.troupe.dev";
     public static final String CUSTOM_RESOURCE_DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
     public static final String CERTIFICATE_SIGNING_REQUESTS = "certificatesigningrequests.certificates.k8s.io";
     public static final String CLUSTER_ROLES = "clusterroles.rbac.authorization.k8s.io";

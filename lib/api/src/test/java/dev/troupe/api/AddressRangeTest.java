@@ -36,7 +36,8 @@ class AddressRangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"10.0.0.9-10.0.0.1", "10.0.0.1-fd00::1", "fd00::/129", "10.0.0.0/08", "10.0.0.0/8 drop", ""})
+    @ValueSource(
+            strings = {"10.0.0.9-10.0.0.1", "10.0.0.1-fd00::1", "fd00::/129", "10.0.0.0/08", "10.0.0.0/8 drop", ""})
     void refusesWhatIsNone(String text) {
         assertThatThrownBy(() -> AddressRange.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -13,6 +13,7 @@ import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.LinkAnnouncer;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.adapter.OtherFirewalls;
+import dev.troupe.service.bgp.plan.StrayPackets;
 import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.FirewallExceptions;
 import dev.troupe.service.plan.NftablesScript;
@@ -59,6 +60,7 @@ public final class HostNetwork {
         for (IpFamily family : IpFamily.values()) {
             new NftCommand().apply(NftablesScript.remove(family) + DnsFailoverScript.remove(family));
         }
+        new NftCommand().apply(StrayPackets.remove());
         LabelledAddresses.clear();
         LinkAnnouncer.withdraw(dnsAddress);
         String shared = config.getString("troupe.cluster.shared-address");

@@ -1,11 +1,17 @@
 package dev.troupe.server.network;
 
+import dev.troupe.api.Failures;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.MulticastHeartbeats;
+import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.adapter.PortHolders.Port;
 import dev.troupe.service.adapter.PortHolders.Protocol;
 import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.service.bgp.BgpSpeaker;
+import dev.troupe.service.bgp.BgpStarter;
+import dev.troupe.service.bgp.adapter.BirdProcess;
+import dev.troupe.service.bgp.plan.StrayPackets;
 import dev.troupe.service.loadbalancer.LoadBalancerAnnouncer;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,18 +20,44 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The announcement of load balancers' addresses by this node. */
 final class LoadBalancerWiring {
+    private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerWiring.class);
     private static final Duration LEAVING = Duration.ofSeconds(1);
     private static final String HEARTBEAT = "the load balancer heartbeat";
 
     private LoadBalancerWiring() {}
 
     static void start(NetworkContext context) {
+        BirdProcess bird = new BirdProcess(context.node().run());
         if (context.enabled(NetworkPart.LOAD_BALANCER)) {
             startAnnouncer(context);
+            startBgp(context, bird);
+        } else if (bird.wasStarted()) {
+            try {
+                bird.stop();
+                new NftCommand().apply(StrayPackets.remove());
+            } catch (IOException e) {
+                LOG.warn("cannot end BGP, although load balancers are switched off: {}", Failures.text(e));
+            }
         }
+    }
+
+    private static void startBgp(NetworkContext context, BirdProcess bird) {
+        BgpSpeaker.Parts parts = new BgpSpeaker.Parts(
+                context.node().name(),
+                bird,
+                new NftCommand(),
+                context.feed(),
+                context.objects(),
+                context.lease(),
+                context.clock(),
+                BgpSpeaker.INTERVAL,
+                context.blocking());
+        context.system().systemActorOf(BgpStarter.create(parts), "bgp", Props.empty());
     }
 
     private static void startAnnouncer(NetworkContext context) {

@@ -5,6 +5,7 @@ import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.service.Omissions;
@@ -31,6 +32,7 @@ public record NetworkContext(
         EventRecorder events,
         Omissions omissions,
         Reachability reachability,
+        NodeLease lease,
         TakenPorts taken,
         InstantSource clock,
         Executor blocking) {

@@ -1,11 +1,5 @@
 package dev.troupe.service.adapter;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
 import dev.troupe.api.IpAddress;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.port.BalancerLink;
@@ -14,8 +8,14 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Addresses of load balancers on the loopback device, under their own label, so that all of them can be found and
@@ -99,7 +99,9 @@ public final class LabelledAddresses implements BalancerLink {
         try {
             // The prefix length 128, and the global scope.
             return Files.exists(IPV6_ADDRESSES)
-                    ? Files.readAllLines(IPV6_ADDRESSES).stream().filter(line -> line.contains(" 80 00 ")).toList()
+                    ? Files.readAllLines(IPV6_ADDRESSES).stream()
+                            .filter(line -> line.contains(" 80 00 "))
+                            .toList()
                     : List.of();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -117,7 +119,8 @@ public final class LabelledAddresses implements BalancerLink {
     /** Removes all of them. */
     public static void clear() {
         run("ip", "addr", "flush", "dev", "lo", "label", LABEL);
-        readMarked().forEach((address, device) -> run("ip", "addr", "del", LinkAnnouncer.single(address), "dev", device));
+        readMarked()
+                .forEach((address, device) -> run("ip", "addr", "del", LinkAnnouncer.single(address), "dev", device));
     }
 
     private static String run(String... command) {

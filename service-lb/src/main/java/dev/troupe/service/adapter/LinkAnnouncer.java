@@ -1,19 +1,19 @@
 package dev.troupe.service.adapter;
 
-import java.util.ArrayList;
-import java.util.List;
-import dev.troupe.service.plan.NeighbourAdvertisement;
-import dev.troupe.api.IpAddress;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.service.plan.GratuitousArp;
+import dev.troupe.service.plan.NeighbourAdvertisement;
 import dev.troupe.service.port.Announcer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +54,8 @@ public final class LinkAnnouncer implements Announcer {
             LOG.warn("cannot add the address {}: no network interface has {}", address, own);
             return;
         }
-        List<String> command = new ArrayList<>(List.of("ip", "addr", "replace", single(address), "dev", link.getName()));
+        List<String> command =
+                new ArrayList<>(List.of("ip", "addr", "replace", single(address), "dev", link.getName()));
         command.addAll(options);
         if (!IpAddress.parse(address).isV4()) {
             command.addAll(IPV6_OPTIONS);

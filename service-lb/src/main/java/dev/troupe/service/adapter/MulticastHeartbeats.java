@@ -1,7 +1,7 @@
 package dev.troupe.service.adapter;
 
-import dev.troupe.api.IpAddress;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.io.IOException;

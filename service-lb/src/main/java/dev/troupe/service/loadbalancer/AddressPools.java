@@ -1,10 +1,10 @@
 package dev.troupe.service.loadbalancer;
 
-import dev.troupe.api.IpFamily;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.AddressRange;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -140,7 +140,8 @@ final class AddressPools {
         }
         Stream<String> ranges = reservedRanges()
                 .filter(range -> pool.ranges.stream().anyMatch(range::overlaps))
-                .map(AddressRange::toString).distinct();
+                .map(AddressRange::toString)
+                .distinct();
         Stream<String> addresses = nodes.values().stream()
                 .flatMap(Set::stream)
                 .filter(pool::contains)
@@ -224,7 +225,8 @@ final class AddressPools {
         throw new NoSuchElementException(
                 pools.isEmpty()
                         ? "there is no IPAddressPool"
-                        : "no " + family.apiName() + " address is free in " + (wantedPool.isEmpty() ? "any IPAddressPool" : wantedPool));
+                        : "no " + family.apiName() + " address is free in "
+                                + (wantedPool.isEmpty() ? "any IPAddressPool" : wantedPool));
     }
 
     private String whyNot(String address) {

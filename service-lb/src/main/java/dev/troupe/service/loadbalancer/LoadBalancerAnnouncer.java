@@ -1,10 +1,7 @@
 package dev.troupe.service.loadbalancer;
 
-import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
@@ -13,19 +10,18 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
-import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.port.BalancerLink;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -113,7 +109,8 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(
                 parts.feed(),
-                Stream.concat(BalancedServices.RESOURCES.stream(), Stream.of(Resources.NODES)).toList(),
+                Stream.concat(BalancedServices.RESOURCES.stream(), Stream.of(Resources.NODES))
+                        .toList(),
                 Changed::new,
                 new Complete());
         timers.startTimerAtFixedRate(new Beat(), BEAT);
@@ -200,7 +197,9 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             neighbours.gone(name);
             return;
         }
-        node.status().internalIPs().stream().flatMap(text -> IpAddress.read(text).stream()).forEach(address -> nodeNames.put(address.toString(), name));
+        node.status().internalIPs().stream()
+                .flatMap(text -> IpAddress.read(text).stream())
+                .forEach(address -> nodeNames.put(address.toString(), name));
         if (node.metadata().labels().containsKey(BalancedServices.EXCLUDED)) {
             excluded.add(name);
         }

@@ -1,16 +1,13 @@
 package dev.troupe.service.loadbalancer;
 
-import java.util.LinkedHashSet;
-import java.util.Arrays;
-import java.util.ArrayList;
-import dev.troupe.api.IpNetwork;
-import dev.troupe.api.IpFamily;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.AddressRange;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpFamily;
+import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -22,10 +19,14 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.ServiceSpecs;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -78,6 +79,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         return List.of(
                 FeedFilter.of(Resources.NODES),
                 FeedFilter.of(Resources.SERVICE_CIDRS),
+                ClusterNetwork.filter(),
                 FeedFilter.of(Resources.IP_ADDRESS_POOLS),
                 FeedFilter.of(Resources.SERVICES));
     }
@@ -87,7 +89,14 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         switch (change.object().key().resource()) {
             case Resources.IP_ADDRESS_POOLS -> poolChanged(change, queue);
             case Resources.NODES -> nodeChanged(change, queue);
-            case Resources.SERVICE_CIDRS -> serviceCidrChanged(change, queue);
+            case Resources.SERVICE_CIDRS ->
+                reserve(change, Json.texts(change.object().view().at("/spec/cidrs")), queue);
+            case Resources.CONFIG_MAPS ->
+                reserve(
+                        change,
+                        List.of(Json.text(change.object().view().path("data"), "pod-cidr")
+                                .split(",", -1)),
+                        queue);
             default -> serviceChanged(change, queue);
         }
     }
@@ -112,9 +121,10 @@ public final class LoadBalancerIpController implements Reconciler<String> {
         queueAll(queue);
     }
 
-    private void serviceCidrChanged(Change change, Consumer<String> queue) {
-        List<AddressRange> ranges = Json.texts(change.object().view().at("/spec/cidrs")).stream()
-                .flatMap(text -> IpNetwork.around(text).stream())
+    /** A cluster can gain ranges for pods and Services while it runs. */
+    private void reserve(Change change, List<String> networks, Consumer<String> queue) {
+        List<AddressRange> ranges = networks.stream()
+                .flatMap(text -> IpNetwork.around(text.strip()).stream())
                 .map(AddressRange::of)
                 .toList();
         pools.reserve(change.object().key().toString(), change.type() == Change.Type.DELETED ? List.of() : ranges);
@@ -251,10 +261,13 @@ public final class LoadBalancerIpController implements Reconciler<String> {
     private CompletionStage<ReconcileResult> write(StoredObject service, List<IpAddress> addresses) {
         ObjectNode patch = Json.object();
         ArrayNode ingress = patch.putObject("status").putObject("loadBalancer").putArray("ingress");
-        addresses.forEach(address -> ingress.addObject().put("ip", address.toString()).put("ipMode", "VIP"));
+        addresses.forEach(
+                address -> ingress.addObject().put("ip", address.toString()).put("ipMode", "VIP"));
         return ReconcileResult.of(writer.status(service.key(), patch).whenComplete((written, failure) -> {
             if (failure == null && !addresses.isEmpty()) {
-                String note = addresses.stream().map(IpAddress::toString).collect(Collectors.joining("\" \"", "Assigned IP [\"", "\"]"));
+                String note = addresses.stream()
+                        .map(IpAddress::toString)
+                        .collect(Collectors.joining("\" \"", "Assigned IP [\"", "\"]"));
                 parts.events().record(service, "", "Normal", "IPAllocated", note, COMPONENT);
             }
         }));

@@ -71,10 +71,13 @@ class AddressPoolsTest {
     @Test
     void aServiceMayAskForAnAddressOrAPool() {
         assertThat(pools.assign("a/1", V4, "", "10.0.1.8", "")).isEqualTo("10.0.1.8");
-        assertThatThrownBy(() -> pools.assign("a/2", V4, "", "10.0.1.8", "")).hasMessageContaining("taken by Service a/1");
-        assertThatThrownBy(() -> pools.assign("a/2", V4, "", "10.9.9.9", "")).hasMessageContaining("in no IPAddressPool");
+        assertThatThrownBy(() -> pools.assign("a/2", V4, "", "10.0.1.8", ""))
+                .hasMessageContaining("taken by Service a/1");
+        assertThatThrownBy(() -> pools.assign("a/2", V4, "", "10.9.9.9", ""))
+                .hasMessageContaining("in no IPAddressPool");
         assertThat(pools.assign("a/2", V4, "", "", "special")).isEqualTo("10.0.2.1");
-        assertThatThrownBy(() -> pools.assign("a/3", V4, "", "", "none")).hasMessageContaining("there is no IPAddressPool");
+        assertThatThrownBy(() -> pools.assign("a/3", V4, "", "", "none"))
+                .hasMessageContaining("there is no IPAddressPool");
     }
 
     @Test

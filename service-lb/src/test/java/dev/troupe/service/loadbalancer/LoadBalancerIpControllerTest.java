@@ -79,7 +79,12 @@ class LoadBalancerIpControllerTest {
                 .contains("Failed to allocate IP: no IPv6 address is free in any IPAddressPool");
         cluster.create(pool("six", "2001:db8::/64"));
         await().atMost(TIMEOUT).until(() -> addresses().equals(List.of("2001:db8::1", "10.0.0.242")));
-        cluster.edit(WEB, service -> service.withObject("/spec").put("loadBalancerIP", "").withArray("ipFamilies").remove(1));
+        cluster.edit(
+                WEB,
+                service -> service.withObject("/spec")
+                        .put("loadBalancerIP", "")
+                        .withArray("ipFamilies")
+                        .remove(1));
         await().atMost(TIMEOUT).until(() -> addresses().equals(List.of("2001:db8::1")));
     }
 

@@ -23,6 +23,7 @@ public enum Origin {
     /** By name, because people keep service accounts in kube-system too. Each has a role {@code system:controller:NAME}. */
     private static final Set<String> CONTROLLERS = Set.of(
             "attachdetach-controller",
+            "bgp-peer-controller",
             "bootstrap-signer",
             "certificate-controller",
             "cloud-provider",

@@ -31,6 +31,8 @@ final class OwnTypes {
             Shapes.scalar("io.k8s.apimachinery.pkg.apis.meta.v1.Time"),
             "integer",
             new Shape.Scalar("INTEGER", "int32", "int32"),
+            "long",
+            new Shape.Scalar("INTEGER", "int64", "int64"),
             "[]string",
             new Shape.Collection("ARRAY", "", TEXT, "[]string"),
             "map[string]string",
@@ -45,7 +47,7 @@ final class OwnTypes {
 
     /**
      * @param number protobuf's number, 0 for types without protobuf
-     * @param type {@code string}, {@code boolean}, {@code integer}, {@code bytes}, {@code time}, {@code []string},
+     * @param type {@code string}, {@code boolean}, {@code integer}, {@code long}, {@code bytes}, {@code time}, {@code []string},
      *     {@code map[string]string}, or the full name of a type, after {@code []} for a list
      * @param atomic whether server-side apply replaces a list as a whole
      * @param mergeKey the field that identifies an element of a list, if patches merge it
