@@ -8,6 +8,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.node.plan.node.ExtendedResources;
 import dev.troupe.node.plan.node.NodeFacts;
@@ -58,6 +59,9 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
 
     /** However often a plugin changes its devices, the node looks at them once in this time. */
     private static final Duration RESOURCES_PAUSE = Duration.ofSeconds(1);
+
+    /** How often a node that awaits a network plugin asks the runtime. */
+    private static final Duration PLUGIN_LOOKS = Duration.ofSeconds(1);
 
     private final ContainerRuntime runtime;
     private final PodAssignments assignments;
@@ -298,25 +302,35 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
             write(new WriteRequest.Patch(key, "", WriteRequest.PatchType.MERGE, Json.write(patch), options(now)));
             return;
         }
+        compareStatus(seen.facts(), seen.node(), tree, extended, now);
+    }
+
+    private void compareStatus(
+            NodeFacts facts,
+            StoredObject node,
+            ObjectNode tree,
+            Map<String, PodAssignments.Amount> extended,
+            Instant now) {
+        NodeView view = node.asNode();
         JsonNode current = tree.path("status");
-        ObjectNode desired = NodeStatusPlan.status(seen.facts(), current, now);
+        ObjectNode desired = NodeStatusPlan.status(facts, current, now);
         ExtendedResources.addTo(desired, tree, extended);
         ObjectNode patch = NodeStatusPlan.patch(current, desired);
         if (patch.isEmpty()) {
-            if (isReady(tree)) {
-                ready.complete(seen.node().revision());
+            if (view.isWorking()) {
+                ready.complete(node.revision());
             }
-            again(interval);
+            again(view.awaitsNetworkPlugin() ? PLUGIN_LOOKS : interval);
             return;
         }
-        tellTransitions(seen.node(), tree, patch);
+        tellTransitions(node, tree, patch);
         ObjectNode body = Json.object();
+        if (view.hasForeignNetwork() && patch.has("conditions")) {
+            // The patch replaces all conditions, and the plugin sets NetworkUnavailable at this very time.
+            body.putObject("metadata").put("resourceVersion", Long.toString(node.revision()));
+        }
         body.set("status", patch);
         write(new WriteRequest.Patch(key, "status", WriteRequest.PatchType.MERGE, Json.write(body), options(now)));
-    }
-
-    private static boolean isReady(ObjectNode node) {
-        return Conditions.isTrue(node, "Ready");
     }
 
     private void tellTransitions(StoredObject node, ObjectNode tree, ObjectNode patch) {

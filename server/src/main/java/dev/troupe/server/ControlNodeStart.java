@@ -26,6 +26,7 @@ import dev.troupe.pki.Pki;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
@@ -40,6 +41,7 @@ import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -217,8 +219,10 @@ final class ControlNodeStart {
     /** Writes missing default objects and the first tokens. From then on, the roles in the database limit Troupe's own components. */
     private void createDefaults(ObjectLayer layer) throws IOException, InterruptedException, TimeoutException {
         DefaultObjects.ServiceAddresses addresses = joining.ranges().defaultAddresses();
+        Set<NetworkPart> disabled =
+                NetworkPart.parseAll(joining.settings().overlay().disabled());
         StartStep.repeat(() -> {
-            StartStep.await(DefaultObjects.create(layer.objects(), layer.feed(), addresses, clock)
+            StartStep.await(DefaultObjects.create(layer.objects(), layer.feed(), addresses, disabled, clock)
                     .thenCompose(created -> layer.feed().catchUp())
                     .toCompletableFuture());
             layer.componentAuthorizer().rolesExist();

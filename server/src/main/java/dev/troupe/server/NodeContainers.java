@@ -20,6 +20,7 @@ import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.volume.ImageMounts;
+import dev.troupe.server.network.PluginWiring;
 import dev.troupe.server.network.PodNetworking;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.vxlan.adapter.LinuxPodNetwork;
@@ -67,7 +68,10 @@ record NodeContainers(
                 found.name(),
                 found.socket(),
                 found.systemd() ? "systemd" : "cgroupfs");
-        found.otherNetwork(LinuxPodNetwork.CONFLIST).ifPresent(LOG::warn);
+        PluginWiring plugins = PluginWiring.ofUser(config, found.cniConfig());
+        if (!plugins.foreign()) {
+            found.otherNetwork(LinuxPodNetwork.CONFLIST).ifPresent(LOG::warn);
+        }
         Config agent = found.systemd()
                 ? given.withValue(
                         CGROUP_ROOT, ConfigValueFactory.fromAnyRef(CgroupNames.asSlice(given.getString(CGROUP_ROOT))))
@@ -80,10 +84,11 @@ record NodeContainers(
                 NodeAgentSettings.of(agent).cgroupRoot());
         noted.write(node.data());
         PodNetworking network = PodNetworking.install(node, config, ranges, found.cniConfig());
+        plugins.install();
         UserRuntimeImages images = new UserRuntimeImages(noted, node.data().resolve("inbox"));
         NodeFolders.close(images.inbox());
         return new NodeContainers(
-                found.connect(network.proxy().hostPorts(), network.policies().barrier()),
+                found.connect(network.proxy().hostPorts(), network.policies().barrier(), plugins),
                 network,
                 agent,
                 images,
@@ -93,10 +98,12 @@ record NodeContainers(
 
     private static NodeContainers own(NodeConfig node, Config config, Config agent, ClusterNetworkSource ranges)
             throws IOException {
-        ContainerdSettings containerd = ContainerdSettings.ofThisHost(
-                        node.data().resolve("containerd"))
+        ContainerdSettings usual = ContainerdSettings.ofThisHost(node.data().resolve("containerd"))
                 .with(config.getConfig("troupe.containerd"));
+        PluginWiring plugins = PluginWiring.ofOwn(config, usual);
+        ContainerdSettings containerd = plugins.adapt(usual);
         PodNetworking network = PodNetworking.install(node, config, ranges, containerd.cniConfig());
+        plugins.install();
         // Several nodes of a local cluster share this machine, and each has its own name.
         ContainerdProcess process = HostAddress.hostName().equals(node.name())
                 ? new ContainerdProcess(containerd)
@@ -106,7 +113,7 @@ record NodeContainers(
             CrictlConfig.of(containerd.directory()).create();
         }
         CriRuntime runtime = containerd.connect(
-                network.proxy().hostPorts(), network.policies().barrier());
+                network.proxy().hostPorts(), network.policies().barrier(), plugins);
         ContainerdImages images = new ContainerdImages(containerd);
         // Only if it is missing: loading takes longer than everything else here.
         if (containerd.hasOwnPauseImage()

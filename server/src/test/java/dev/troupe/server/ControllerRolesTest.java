@@ -175,6 +175,7 @@ class ControllerRolesTest {
                         cluster,
                         cluster,
                         ServiceNetworkConfig.from(ConfigFactory.load()).defaultAddresses(),
+                        Set.of(),
                         clock)
                 .toCompletableFuture()
                 .join();

@@ -3,6 +3,7 @@ package dev.troupe.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.node.NodeKeys;
@@ -71,6 +72,9 @@ public record NodeConditions(
         JsonNode condition = Conditions.find(node, "Ready");
         if (Json.text(condition, "status").equals("True")) {
             return READY;
+        }
+        if (NodeView.of(node).awaitsNetworkPlugin()) {
+            return "not ready (waits for a network plugin)";
         }
         return condition.isMissingNode() ? "not ready" : "not ready (" + Json.text(condition, "reason") + ")";
     }

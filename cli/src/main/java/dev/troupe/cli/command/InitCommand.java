@@ -45,6 +45,8 @@ public final class InitCommand implements Callable<Integer> {
             "--pod-network-cidr",
             "--node-cidr-mask-size",
             "--node-cidr-mask-size-ipv6",
+            "--network",
+            "--disable",
             "--vxlan-id",
             "--vxlan-port",
             "--encrypt-network",
@@ -166,6 +168,9 @@ public final class InitCommand implements Callable<Integer> {
     private @Nullable String at;
 
     @Mixin
+    private NetworkPartOptions parts = new NetworkPartOptions();
+
+    @Mixin
     private PlaceOptions place = new PlaceOptions();
 
     @Spec
@@ -274,7 +279,7 @@ public final class InitCommand implements Callable<Integer> {
                 announceEndpoint,
                 List.of(),
                 List.of(),
-                new NodeCredentials.Overlay(vxlanId, vxlanPort),
+                new NodeCredentials.Overlay(vxlanId, vxlanPort, parts.disabled(encrypt)),
                 Optional.empty());
     }
 

@@ -3,6 +3,7 @@ package dev.troupe.cli.command;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
+import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +73,9 @@ public final class UpCommand implements Callable<Integer> {
             description = "Encrypts packets between the nodes of a new cluster with WireGuard.")
     private boolean encrypt;
 
+    @Mixin
+    private NetworkPartOptions parts = new NetworkPartOptions();
+
     @Override
     public Integer call() {
         Instant start = Instant.now();
@@ -84,6 +88,9 @@ public final class UpCommand implements Callable<Integer> {
         System.out.printf(
                 "The cluster is ready (%.1f s).%n  export KUBECONFIG=%s%n  kubectl get nodes%n",
                 seconds, directory.kubeconfig());
+        if (spec.network().disabled().contains(NetworkPart.POD_NETWORK.text())) {
+            System.out.println("Its nodes are NotReady until they have a network plugin.");
+        }
         return 0;
     }
 
@@ -119,7 +126,8 @@ public final class UpCommand implements Callable<Integer> {
                 orElse(serviceCidr, otherwise.serviceCidr()),
                 VtepChoice.parse(orElse(vtep, otherwise.vtep())).text(),
                 otherwise.nodePrefixV6(),
-                encrypt || otherwise.encrypt());
+                encrypt || otherwise.encrypt(),
+                parts.given() ? parts.disabled(encrypt) : otherwise.disabled());
     }
 
     private static <T> T orElse(@Nullable T given, T otherwise) {

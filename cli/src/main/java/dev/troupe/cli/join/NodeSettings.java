@@ -14,6 +14,7 @@ import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.server.settings.SettingsCheck;
 import dev.troupe.server.settings.SettingsTrial;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
@@ -205,6 +206,9 @@ public record NodeSettings(
         }
         if (!network.encryption().isEmpty()) {
             settings.put("troupe.joining.encryption", network.encryption());
+        }
+        if (!network.overlay().disabled().isEmpty()) {
+            settings.put(NetworkPart.SETTING, network.overlay().disabled());
         }
         settings.put("troupe.overlay.vni", network.overlay().vni());
         settings.put("troupe.overlay.port", network.overlay().udpPort());

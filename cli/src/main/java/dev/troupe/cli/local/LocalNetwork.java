@@ -13,6 +13,8 @@ import dev.troupe.vxlan.plan.NetworkRanges;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param vtep what forwards packets between nodes: {@code kernel}, {@code user} or {@code auto}
  * @param nodePrefixV6 that of its IPv6 subnet, which only a fork has; 0 for the usual one
  * @param encrypt whether the cluster was made with encryption
+ * @param disabled the parts that other programs provide
  */
 public record LocalNetwork(
         String podCidr,
@@ -31,28 +34,33 @@ public record LocalNetwork(
         String serviceCidr,
         String vtep,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int nodePrefixV6,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypt) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypt,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> disabled) {
 
     /** The defaults. */
     public static final LocalNetwork USUAL =
             new LocalNetwork("10.17.0.0/16", ClusterCidr.USUAL_NODE_PREFIX, "10.96.0.0/12", VtepChoice.AUTO.text());
+
+    public LocalNetwork {
+        disabled = List.copyOf(Objects.requireNonNullElse(disabled, List.of()));
+    }
 
     public LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep) {
         this(podCidr, nodePrefix, serviceCidr, vtep, 0);
     }
 
     public LocalNetwork(String podCidr, int nodePrefix, String serviceCidr, String vtep, int nodePrefixV6) {
-        this(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, false);
+        this(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, false, List.of());
     }
 
     /** The same with or without encryption. */
     public LocalNetwork encrypted(boolean on) {
-        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, on);
+        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, on, disabled);
     }
 
     /** The same with another VTEP. */
     public LocalNetwork by(String otherVtep) {
-        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6, encrypt);
+        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6, encrypt, disabled);
     }
 
     /** The subnet of the node with this number, from 1, in CIDR notation; the first subnet is not used. */
@@ -98,6 +106,7 @@ public record LocalNetwork(
         return (podCidr.equals(USUAL.podCidr) ? "" : " --pod-network-cidr " + podCidr)
                 + (nodePrefix == USUAL.nodePrefix ? "" : " --node-cidr-mask-size " + nodePrefix)
                 + (serviceCidr.equals(USUAL.serviceCidr) ? "" : " --service-cidr " + serviceCidr)
+                + (disabled.isEmpty() ? "" : " --disable " + String.join(",", disabled))
                 + (encrypt ? " --encrypt-network" : "");
     }
 }

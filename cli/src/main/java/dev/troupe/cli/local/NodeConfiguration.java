@@ -11,6 +11,7 @@ import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.network.NetworkPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -91,6 +92,9 @@ final class NodeConfiguration {
         settings.put("troupe.joining.service-cidr", cluster.network().serviceCidr());
         if (cluster.network().encrypt()) {
             settings.put("troupe.joining.encryption", ClusterNetwork.Encryption.WIREGUARD.text());
+        }
+        if (!cluster.network().disabled().isEmpty()) {
+            settings.put(NetworkPart.SETTING, cluster.network().disabled());
         }
         settings.put("troupe.network.vtep", cluster.network().vtep());
         settings.put("troupe.services.loopback-dns", false);

@@ -13,6 +13,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.IngressClasses;
+import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.network.ServiceCidrs;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -24,6 +25,7 @@ import dev.troupe.rbac.DefaultRoles;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +50,17 @@ public final class DefaultObjects {
      */
     public record ServiceAddresses(IpRanges ranges, String api, String dns) {}
 
-    /** Creates missing objects. After a failure it can be called again. */
+    /**
+     * Creates missing objects. After a failure it can be called again.
+     *
+     * @param disabled the objects of these parts are left to the programs that replace them
+     */
     public static CompletionStage<Void> create(
-            ObjectClient objects, ChangeFeed feed, ServiceAddresses addresses, InstantSource clock) {
+            ObjectClient objects,
+            ChangeFeed feed,
+            ServiceAddresses addresses,
+            Set<NetworkPart> disabled,
+            InstantSource clock) {
         return namespaces(objects, feed, clock)
                 .thenCompose(made -> write(
                         objects,
@@ -59,13 +69,17 @@ public final class DefaultObjects {
                         serviceRange(addresses),
                         clock))
                 .thenCompose(made -> write(objects, feed, api(addresses), clock))
-                .thenCompose(made -> write(objects, feed, dns(addresses), clock))
-                .thenCompose(made -> write(
-                        objects,
-                        feed,
-                        ResourceKey.clusterScoped(Resources.INGRESS_CLASSES, IngressClasses.DEFAULT_CLASS),
-                        ingressClass(),
-                        clock))
+                .thenCompose(made -> disabled.contains(NetworkPart.DNS)
+                        ? settled(null)
+                        : write(objects, feed, dns(addresses, disabled), clock))
+                .thenCompose(made -> disabled.contains(NetworkPart.INGRESS)
+                        ? settled(null)
+                        : write(
+                                objects,
+                                feed,
+                                ResourceKey.clusterScoped(Resources.INGRESS_CLASSES, IngressClasses.DEFAULT_CLASS),
+                                ingressClass(),
+                                clock))
                 .thenCompose(made -> storageClass(objects, feed, clock))
                 .thenCompose(made -> priorityClass(
                         objects, feed, "system-node-critical", "For pods that must not leave their node.", clock))
@@ -180,11 +194,16 @@ public final class DefaultObjects {
     }
 
     /** Every node answers at this address itself, so the Service has no pods. */
-    private static ObjectNode dns(ServiceAddresses addresses) {
+    private static ObjectNode dns(ServiceAddresses addresses, Set<NetworkPart> disabled) {
         ObjectNode service = service("kube-system", "kube-dns", addresses.dns());
         Json.child(Json.child(service, "metadata"), "labels")
                 .put("k8s-app", "kube-dns")
                 .put("kubernetes.io/cluster-service", "true");
+        if (disabled.contains(NetworkPart.SERVICE_PROXY)) {
+            // kube-proxy would reject the packets for a Service without endpoints.
+            Json.child(Json.child(service, "metadata"), "labels")
+                    .put("service.kubernetes.io/service-proxy-name", "troupe");
+        }
         port(service, "dns", "UDP", DNS);
         port(service, "dns-tcp", "TCP", DNS);
         return service;

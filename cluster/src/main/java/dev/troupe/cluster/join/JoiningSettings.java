@@ -42,7 +42,10 @@ public record JoiningSettings(
                 config.getBoolean("announced"),
                 config.getStringList("certificate-names"),
                 config.getStringList("worker-domains"),
-                new NodeCredentials.Overlay(root.getInt("troupe.overlay.vni"), root.getInt("troupe.overlay.port")),
+                new NodeCredentials.Overlay(
+                        root.getInt("troupe.overlay.vni"),
+                        root.getInt("troupe.overlay.port"),
+                        config.getStringList("disabled")),
                 tokens.isEmpty() ? Optional.empty() : Optional.of(Path.of(tokens)));
     }
 

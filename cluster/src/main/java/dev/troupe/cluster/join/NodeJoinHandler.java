@@ -307,7 +307,7 @@ public final class NodeJoinHandler implements NodeJoinService {
     }
 
     private static boolean isReady(StoredObject node) {
-        return node.asNode().status().isReady();
+        return node.asNode().isWorking();
     }
 
     private static List<String> addresses(StoredObject node) {

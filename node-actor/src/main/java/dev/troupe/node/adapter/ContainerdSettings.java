@@ -2,6 +2,7 @@ package dev.troupe.node.adapter;
 
 import com.typesafe.config.Config;
 import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.protocol.network.NetworkPlugins;
 import dev.troupe.protocol.network.PodStartBarrier;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,11 +91,28 @@ public record ContainerdSettings(
                 config.getBoolean("selinux") && SeLinuxHost.THIS.labelsContainers());
     }
 
+    /** The same with other folders of network plugins and their configuration. */
+    public ContainerdSettings withNetwork(Path plugins, Path config) {
+        return new ContainerdSettings(
+                directory,
+                containerd,
+                ctr,
+                plugins,
+                config,
+                registries,
+                ociRuntimes,
+                pauseImage,
+                restrictOomScoreAdj,
+                handlers,
+                seLinux);
+    }
+
     /** Connects lazily; {@code hostPorts} handles host ports, and pods run only after {@code guard} admits them. */
-    public CriRuntime connect(HostPorts hostPorts, PodStartBarrier guard) {
+    public CriRuntime connect(HostPorts hostPorts, PodStartBarrier guard, NetworkPlugins plugins) {
         List<String> names = new ArrayList<>(List.of("", ContainerdHandler.DEFAULT));
         handlers.forEach(handler -> names.add(handler.name()));
-        return new CriRuntime(socket(), CriDialect.ofOwnContainerd(socket(), pauseImage, names), hostPorts, guard);
+        return new CriRuntime(
+                socket(), CriDialect.ofOwnContainerd(socket(), pauseImage, names), hostPorts, guard, plugins);
     }
 
     /** Whether the pause image is built here from this host's catatonit instead of pulled. */

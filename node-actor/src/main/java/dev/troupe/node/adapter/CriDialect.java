@@ -1,6 +1,5 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.node.adapter.cri.PodSandboxConfig;
 import dev.troupe.node.port.RuntimeStatus;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,11 +19,6 @@ record CriDialect(boolean containerd, String pauseImage, List<String> handlers, 
     /** @param socket lies in containerd's folder */
     static CriDialect ofOwnContainerd(Path socket, String pauseImage, List<String> handlers) {
         return new CriDialect(true, pauseImage, handlers, () -> new ContainerdDownloads(socket.resolveSibling("")));
-    }
-
-    /** The node opens host ports. containerd leaves them to the network plugins, but CRI-O would open them a second time. */
-    PodSandboxConfig adapt(PodSandboxConfig config) {
-        return containerd ? config : config.toBuilder().clearPortMappings().build();
     }
 
     RuntimeStatus complete(RuntimeStatus status) {

@@ -28,6 +28,7 @@ import dev.troupe.node.adapter.cri.RunPodSandboxResponse;
 import dev.troupe.node.adapter.cri.RuntimeServiceGrpc;
 import dev.troupe.node.adapter.cri.StartContainerRequest;
 import dev.troupe.node.adapter.cri.StatusRequest;
+import dev.troupe.node.adapter.cri.StatusResponse;
 import dev.troupe.node.adapter.cri.StopContainerRequest;
 import dev.troupe.node.adapter.cri.StopPodSandboxRequest;
 import dev.troupe.node.adapter.cri.UpdateContainerResourcesRequest;
@@ -52,12 +53,14 @@ import dev.troupe.node.port.SandboxStatus;
 import dev.troupe.node.port.SandboxSummary;
 import dev.troupe.node.port.Streams;
 import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.protocol.network.NetworkPlugins;
 import dev.troupe.protocol.network.PodStartBarrier;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -74,6 +77,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     private final SandboxHostPorts hostPorts;
     private final SandboxStartBarrier guard;
+    private final SandboxNetwork network;
     private final UnixSocketChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
     private final CriImages images;
@@ -85,14 +89,16 @@ public final class CriRuntime implements ContainerRuntime {
                 socket,
                 CriDialect.ofOwnContainerd(socket, ContainerdSettings.PAUSE_IMAGE, List.of()),
                 new NoHostPorts(),
-                PodStartBarrier.NONE);
+                PodStartBarrier.NONE,
+                SandboxNetwork.UNAIDED);
     }
 
     /** As the other one, but {@code hostPorts} handles host ports, and pods run only after {@code guard} admits them. */
-    CriRuntime(Path socket, CriDialect dialect, HostPorts hostPorts, PodStartBarrier guard) {
+    CriRuntime(Path socket, CriDialect dialect, HostPorts hostPorts, PodStartBarrier guard, NetworkPlugins plugins) {
         this.dialect = dialect;
         this.hostPorts = new SandboxHostPorts(this, hostPorts);
         this.guard = new SandboxStartBarrier(this, guard);
+        this.network = new SandboxNetwork(plugins, this::details);
         channel = new UnixSocketChannel(socket);
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
         images = new CriImages(channel, dialect);
@@ -119,16 +125,24 @@ public final class CriRuntime implements ContainerRuntime {
                 answer -> dialect.complete(FromCri.status(answer)));
     }
 
+    private CompletionStage<StatusResponse> details() {
+        return ask(
+                runtime(TIMEOUT)
+                        .status(StatusRequest.newBuilder().setVerbose(true).build()),
+                answer -> answer);
+    }
+
     @Override
     public CompletionStage<String> runPodSandbox(SandboxConfig config) {
-        return ask(
-                        runtime(SANDBOX_TIMEOUT)
-                                .runPodSandbox(RunPodSandboxRequest.newBuilder()
-                                        .setConfig(dialect.adapt(ToCri.sandbox(SandboxHostPorts.noted(config))))
-                                        .setRuntimeHandler(config.runtimeHandler())
-                                        .build()),
-                        RunPodSandboxResponse::getPodSandboxId)
-                .thenCompose(id -> hostPorts.open(id, config))
+        RunPodSandboxRequest request = RunPodSandboxRequest.newBuilder()
+                .setConfig(network.request(config))
+                .setRuntimeHandler(config.runtimeHandler())
+                .build();
+        return network.await(config)
+                .thenCompose(_ ->
+                        ask(runtime(SANDBOX_TIMEOUT).runPodSandbox(request), RunPodSandboxResponse::getPodSandboxId))
+                .thenCompose(id ->
+                        network.opensHostPorts() ? CompletableFuture.completedFuture(id) : hostPorts.open(id, config))
                 .thenCompose(id -> guard.admit(id, config));
     }
 

@@ -10,6 +10,7 @@ import dev.troupe.node.adapter.cri.RuntimeServiceGrpc;
 import dev.troupe.node.adapter.cri.StatusRequest;
 import dev.troupe.node.adapter.cri.VersionRequest;
 import dev.troupe.protocol.network.HostPorts;
+import dev.troupe.protocol.network.NetworkPlugins;
 import dev.troupe.protocol.network.PodStartBarrier;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -124,13 +125,13 @@ public record UserRuntime(Path socket, String name, boolean systemd, Path cniCon
                 .sorted()
                 .findFirst()
                 .map(file -> name + " would connect pods by " + file + " and not by Troupe's " + own
-                        + "; move that file away");
+                        + "; move that file away, unless the cluster has --network=none");
     }
 
     /** Connects lazily. */
-    public CriRuntime connect(HostPorts hostPorts, PodStartBarrier guard) {
+    public CriRuntime connect(HostPorts hostPorts, PodStartBarrier guard, NetworkPlugins plugins) {
         CriDialect dialect =
                 new CriDialect(name.equals(CONTAINERD), pauseImage, List.of(), () -> new RuntimeConnections(socket));
-        return new CriRuntime(socket, dialect, hostPorts, guard);
+        return new CriRuntime(socket, dialect, hostPorts, guard, plugins);
     }
 }

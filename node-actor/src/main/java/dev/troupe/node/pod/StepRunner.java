@@ -14,6 +14,7 @@ import dev.troupe.node.plan.UsedVolumes;
 import dev.troupe.node.plan.config.CollectorPaths;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.port.ContainerRuntime;
+import dev.troupe.node.port.NetworkNotReady;
 import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxConfig;
 import dev.troupe.node.probe.HookRunner;
@@ -267,6 +268,9 @@ public final class StepRunner {
     private Outcome failed(PodAction step, Throwable failure, Subject subject) {
         String message = Failures.text(failure);
         switch (step) {
+            case PodAction.CreateSandbox _
+            when Failures.cause(failure) instanceof NetworkNotReady ->
+                subject.events().warning("NetworkNotReady", message);
             case PodAction.CreateSandbox create ->
                 subject.events().warning("FailedCreatePodSandBox", "Failed to create pod sandbox: " + message);
             case PodAction.StopSandbox stop ->

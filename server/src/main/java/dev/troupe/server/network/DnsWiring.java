@@ -8,10 +8,12 @@ import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LoopbackAddress;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.dns.DnsSettings;
+import dev.troupe.service.dns.NamesFollower;
 import dev.troupe.service.dns.NodeDns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.apache.pekko.actor.typed.Props;
 
 /**
  * The cluster's DNS on this node.
@@ -47,6 +49,13 @@ public record DnsWiring(boolean enabled, String address) {
         }
         boolean loopback = context.config().getBoolean("troupe.services.loopback-dns");
         DnsSettings settings = new DnsSettings(agent.clusterDomain(), address, agent.resolvConf(), loopback);
-        return NodeDns.start(context.system(), settings, context.node().run(), context.taken());
+        ClusterDns dns =
+                NodeDns.start(context.system(), settings, context.node().run(), context.taken());
+        if (!context.enabled(NetworkPart.SERVICE_PROXY)) {
+            context.system()
+                    .systemActorOf(
+                            NamesFollower.create(dns, context.feed(), context.omissions()), "dns-names", Props.empty());
+        }
+        return dns;
     }
 }

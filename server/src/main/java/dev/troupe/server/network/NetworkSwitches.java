@@ -15,6 +15,11 @@ public record NetworkSwitches(Set<NetworkPart> disabled) {
         return new NetworkSwitches(NetworkPart.parseAll(root.getStringList(NetworkPart.SETTING)));
     }
 
+    /** Whether any part uses the node's table of packet rules. */
+    boolean needsPacketRules() {
+        return enabled(NetworkPart.SERVICE_PROXY) || enabled(NetworkPart.HOST_PORTS) || enabled(NetworkPart.MASQUERADE);
+    }
+
     public boolean enabled(NetworkPart part) {
         return !disabled.contains(part);
     }

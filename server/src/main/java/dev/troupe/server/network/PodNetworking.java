@@ -19,6 +19,7 @@ public record PodNetworking(
     /** Creates the network; the packet rules are activated at their first use. The runtime reads {@code cniConfig}. */
     public static PodNetworking install(NodeConfig node, Config config, ClusterNetworkSource ranges, Path cniConfig)
             throws IOException {
+        Leftovers.remove(node, config, cniConfig);
         OverlayWiring overlay = OverlayWiring.install(node, config, ranges, cniConfig);
         return new PodNetworking(
                 overlay,
@@ -30,7 +31,7 @@ public record PodNetworking(
 
     /** The agent's settings, with this network's values for the Node object. */
     public Config enrol(Config agent) {
-        return overlay.enrol(encryption.enrol(dns.enrol(agent)));
+        return overlay.enrol(encryption.enrol(dns.enrol(ForeignNetwork.enrol(agent, overlay))));
     }
 
     /**
@@ -43,9 +44,10 @@ public record PodNetworking(
         ClusterDns names = dns.start(context);
         OtherMachines others = OtherMachines.start(context, names, dns.address(), overlay);
         overlay.start(context, others);
+        ForeignNetwork.start(context, overlay);
         proxy.start(context, overlay, names, dns.address());
         LoadBalancerWiring.start(context);
-        policies.start(context, withStaticPods, overlay, dns.address());
+        policies.start(context, withStaticPods, dns.address());
         IngressWiring.start(context);
         GatewayWiring.start(context);
         overlay.offerAddedFamily(context);

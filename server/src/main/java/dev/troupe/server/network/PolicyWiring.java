@@ -28,14 +28,14 @@ public final class PolicyWiring {
     }
 
     /** Starts to apply the network policies in the feed to packets from and to this node's pods. */
-    void start(NetworkContext context, ChangeFeed feed, OverlayWiring overlay, String dnsAddress) {
+    void start(NetworkContext context, ChangeFeed feed, String dnsAddress) {
         if (!enabled) {
             return;
         }
         NetworkPolicyAgent.Parts parts = new NetworkPolicyAgent.Parts(
                 context.node().name(),
-                overlay.bridge(),
-                dnsAddress,
+                ForeignNetwork.bridge(context.config()),
+                context.enabled(NetworkPart.DNS) ? dnsAddress : "",
                 barrier,
                 new BridgedRuleset("network policies do not apply between two pods of this node"),
                 context.omissions(),

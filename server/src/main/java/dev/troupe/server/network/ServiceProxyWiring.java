@@ -52,19 +52,27 @@ public final class ServiceProxyWiring {
 
     /** The rules are activated at their first use. */
     static ServiceProxyWiring install(Config config, OverlayWiring overlay) {
-        boolean enabled = NetworkSwitches.from(config).enabled(NetworkPart.SERVICE_PROXY);
+        NetworkSwitches switches = NetworkSwitches.from(config);
         NodePacketRules packets = new NodePacketRules();
-        overlay.families().forEach(family -> packets.add(table(family, enabled, overlay.bridge())));
+        // flannel refuses to start without br_netfilter, so it is loaded also where no table needs it.
+        overlay.families().forEach(family -> {
+            boolean bridgeShown = showsBridgedPackets(family.subnet());
+            if (switches.needsPacketRules()) {
+                packets.add(table(family, switches, ForeignNetwork.bridge(config), bridgeShown));
+            }
+        });
         setConntrackSettings();
-        return new ServiceProxyWiring(enabled, packets);
+        return new ServiceProxyWiring(switches.enabled(NetworkPart.SERVICE_PROXY), packets);
     }
 
-    private static NftablesProxier table(NodeFamily family, boolean services, String bridge) {
+    private static NftablesProxier table(
+            NodeFamily family, NetworkSwitches switches, String bridge, boolean bridgeShown) {
         MasqueradeConfig policy = new MasqueradeConfig(
                 family.subnet(),
                 List.of(family.pods()),
-                services ? family.services() : null,
-                showsBridgedPackets(family.subnet()));
+                switches.enabled(NetworkPart.SERVICE_PROXY) ? List.of(family.services()) : List.of(),
+                bridgeShown,
+                switches.enabled(NetworkPart.MASQUERADE));
         NftablesProxier table = new NftablesProxier(
                 policy, packetRules(policy), new ConntrackCommand(policy.family()), new RouteLocalnet(bridge));
         table.keepEarlierRules();
@@ -87,7 +95,9 @@ public final class ServiceProxyWiring {
                 .forEach(family -> FirewallExceptionKeeper.start(
                         context.system(),
                         FirewallExceptions.ofPods(
-                                overlay.bridge(), family.pods().toString(), dnsAddress),
+                                ForeignNetwork.bridge(context.config()),
+                                family.pods().toString(),
+                                dnsAddress),
                         context.blocking()));
         if (!enabled) {
             overlay.families().forEach(family -> writeWithoutServices(family.family()));

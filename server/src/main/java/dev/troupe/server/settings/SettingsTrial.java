@@ -15,6 +15,8 @@ import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.server.logging.NodeLogEncoder;
+import dev.troupe.server.network.NetworkSwitches;
+import dev.troupe.server.network.PluginWiring;
 import dev.troupe.server.tracing.TracingSettings;
 import dev.troupe.service.ingress.IngressSettings;
 import dev.troupe.serviceaccount.KeySchedule;
@@ -37,6 +39,8 @@ public final class SettingsTrial {
             LeaseSettings::from,
             NodeAccessSettings::from,
             NodeLogEncoder::isJson,
+            NetworkSwitches::from,
+            PluginWiring::chain,
             OverlaySettings::from,
             EncryptionSettings::from,
             PersistenceSettings::from,

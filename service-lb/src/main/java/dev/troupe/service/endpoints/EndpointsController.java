@@ -254,7 +254,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
 
     /** The last control node serves the API to its pods also while they end because its machine shuts down. */
     private List<String> controlNodes() {
-        List<String> ready = controlNodes(node -> node.status().isReady());
+        List<String> ready = controlNodes(NodeView::isWorking);
         return ready.isEmpty() ? controlNodes(ShutdownNotice::isOn) : ready;
     }
 

@@ -17,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param serviceNetworks the ranges of cluster IPs, without overlaps; packets for an unused one are rejected
  * @param bridgeShown whether packets on the pods' bridge pass the rules as well: only then does the node recognise
  *     replies from pod to pod, and the client may keep its address
+ * @param masquerades whether packets that leave the pod networks get the node's address
  */
 public record MasqueradeConfig(
-        IpNetwork podSubnet, List<IpNetwork> podNetworks, List<IpNetwork> serviceNetworks, boolean bridgeShown) {
+        IpNetwork podSubnet,
+        List<IpNetwork> podNetworks,
+        List<IpNetwork> serviceNetworks,
+        boolean bridgeShown,
+        boolean masquerades) {
 
     public MasqueradeConfig {
         podNetworks = List.copyOf(podNetworks);
@@ -35,12 +40,12 @@ public record MasqueradeConfig(
     /** @param serviceNetwork the default range of cluster IPs; null for none */
     public MasqueradeConfig(
             IpNetwork podSubnet, List<IpNetwork> podNetworks, @Nullable IpNetwork serviceNetwork, boolean bridgeShown) {
-        this(podSubnet, podNetworks, Stream.ofNullable(serviceNetwork).toList(), bridgeShown);
+        this(podSubnet, podNetworks, Stream.ofNullable(serviceNetwork).toList(), bridgeShown, true);
     }
 
     /** Without Services. */
     public MasqueradeConfig(IpNetwork podSubnet, List<IpNetwork> podNetworks) {
-        this(podSubnet, podNetworks, List.of(), false);
+        this(podSubnet, podNetworks, List.of(), false, true);
     }
 
     public IpFamily family() {
@@ -58,6 +63,6 @@ public record MasqueradeConfig(
                         widest.add(range);
                     }
                 });
-        return new MasqueradeConfig(podSubnet, podNetworks, widest, bridgeShown);
+        return new MasqueradeConfig(podSubnet, podNetworks, widest, bridgeShown, masquerades);
     }
 }

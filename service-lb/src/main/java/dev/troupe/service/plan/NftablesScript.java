@@ -25,7 +25,7 @@ public final class NftablesScript {
                 $ip daddr . $protocol . th dport vmap @%3$s
                 $ip daddr != $loopback fib daddr type local $protocol . th dport vmap @%4$s
               }
-            %13$s  chain to_pods {
+            %12$s  chain to_pods {
                 dnat $ip to $ip daddr . $protocol . th dport map @%5$s
                 dnat $ip to $protocol . th dport map @%6$s
               }
@@ -37,14 +37,13 @@ public final class NftablesScript {
               chain output {
                 type nat hook output priority -100; policy accept;
                 jump services
-                %14$sfib daddr type local goto to_pods
+                %13$sfib daddr type local goto to_pods
               }
               chain postrouting {
                 type nat hook postrouting priority srcnat; policy accept;
                 meta mark and %7$s != 0 masquerade
                 ct status dnat %8$s masquerade
-            %15$s    $ip saddr %12$s $ip daddr != { %9$s } masquerade
-              }
+            %14$s%9$s  }
               chain refusal {
                 meta l4proto tcp reject with tcp reset
                 reject
@@ -92,13 +91,21 @@ public final class NftablesScript {
                         ANYWHERE,
                         ServiceTable.MARK,
                         shortWays(policy),
-                        joined(podNetworks(policy)) + ", " + nft.linkOnly(),
+                        masquerade(policy),
                         ServiceTable.BALANCERS,
                         refusals(policy),
-                        policy.podSubnet(),
                         loopback ? nft.fill(MARTIANS) : "",
                         loopback ? "" : nft.fill("$ip daddr != $loopback "),
                         loopback ? nft.fill("    oifname != \"lo\" $ip saddr $loopback masquerade\n") : "");
+    }
+
+    /** The rule for packets of pods that leave the cluster. */
+    private static String masquerade(MasqueradeConfig policy) {
+        NftFamily nft = NftFamily.of(policy.family());
+        String inside = joined(podNetworks(policy)) + ", " + nft.linkOnly();
+        return policy.masquerades()
+                ? nft.fill("    $ip saddr %s $ip daddr != { %s } masquerade\n", policy.podSubnet(), inside)
+                : "";
     }
 
     /**

@@ -212,7 +212,7 @@ final class VolumeUse {
 
     private void nodeChanged(StoredObject object, boolean deleted, Consumer<String> queue) {
         NodeView node = object.asNode();
-        boolean isReady = node.status().isReady();
+        boolean isReady = node.isWorking();
         boolean isTainted =
                 node.spec().taints().stream().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE));
         NodeState state = new NodeState(

@@ -2,7 +2,6 @@ package dev.troupe.vxlan.adapter;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
-import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.StaleReservations;
@@ -54,7 +53,7 @@ public final class LinuxPodNetwork {
         }
         Files.createDirectories(network.reservations());
         Files.createDirectories(cniConfig);
-        DurableFiles.write(cniConfig.resolve(CONFLIST), DurableFiles.Access.PRIVATE, network.conflist());
+        new NetworkFile(cniConfig).write(network.conflist());
     }
 
     private void createBridge() throws IOException {

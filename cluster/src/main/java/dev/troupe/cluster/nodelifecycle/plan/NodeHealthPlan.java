@@ -26,10 +26,16 @@ public final class NodeHealthPlan {
 
     static final String UNREACHABLE = PREFIX + "unreachable";
     private static final String NOT_READY = PREFIX + "not-ready";
+    private static final String NETWORK = "NetworkUnavailable";
     private static final Map<String, String> PRESSURE = new TreeMap<>(Map.of(
-            "MemoryPressure", PREFIX + "memory-pressure",
-            "DiskPressure", PREFIX + "disk-pressure",
-            "PIDPressure", PREFIX + "pid-pressure"));
+            "MemoryPressure",
+            PREFIX + "memory-pressure",
+            NETWORK,
+            PREFIX + "network-unavailable",
+            "DiskPressure",
+            PREFIX + "disk-pressure",
+            "PIDPressure",
+            PREFIX + "pid-pressure"));
 
     private NodeHealthPlan() {}
 
@@ -41,7 +47,8 @@ public final class NodeHealthPlan {
         ArrayNode conditions = node.status().copyConditions();
         boolean changed = false;
         for (ConditionView condition : node.status().conditions()) {
-            if (!condition.status().equals("Unknown")) {
+            // A network plugin sets its condition when it starts, and would not correct it.
+            if (!condition.status().equals("Unknown") && !condition.type().equals(NETWORK)) {
                 changed = true;
                 Conditions.set(conditions, condition.type(), "Unknown", now)
                         .put("reason", "NodeStatusUnknown")
@@ -116,7 +123,8 @@ public final class NodeHealthPlan {
                 if (node.status().condition("Ready").isFalse()) {
                     desired.put(NOT_READY + ":NoSchedule", "");
                     // An agent that shuts down ends its pods itself, and some of them are to run again after the boot.
-                    if (!ShutdownNotice.isOn(node)) {
+                    // Without a network plugin, the pods that run do not need one.
+                    if (!ShutdownNotice.isOn(node) && !node.awaitsNetworkPlugin()) {
                         desired.put(NOT_READY + ":NoExecute", "");
                     }
                 }

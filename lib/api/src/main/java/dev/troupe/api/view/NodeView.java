@@ -4,6 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 /** A Node object. */
 public final class NodeView {
+    /** The annotation of a node whose pod network is the user's plugin; its value is then {@code true}. */
+    public static final String FOREIGN_NETWORK = "troupe.dev/foreign-network";
+
+    /** How the message of the condition Ready begins while the runtime has no network. */
+    public static final String NO_NETWORK = "container runtime network not ready";
+
     private final JsonNode tree;
 
     NodeView(JsonNode tree) {
@@ -16,6 +22,21 @@ public final class NodeView {
 
     public ObjectMetaView metadata() {
         return new ObjectMetaView(tree.path("metadata"));
+    }
+
+    public boolean hasForeignNetwork() {
+        return metadata().annotation(FOREIGN_NETWORK).equals("true");
+    }
+
+    /** Whether it is not Ready only because the user has not installed a network plugin yet. */
+    public boolean awaitsNetworkPlugin() {
+        ConditionView ready = status().condition("Ready");
+        return hasForeignNetwork() && ready.isFalse() && ready.message().startsWith(NO_NETWORK);
+    }
+
+    /** Whether its agent works: it is Ready, or {@link #awaitsNetworkPlugin}. */
+    public boolean isWorking() {
+        return status().isReady() || awaitsNetworkPlugin();
     }
 
     public NodeSpecView spec() {

@@ -96,12 +96,25 @@ public record NodeCredentials(
     }
 
     /**
-     * The overlay network for pods.
+     * The overlay network for pods, and what is switched off around it.
      *
      * @param vni the VXLAN network identifier, below 2^24
      * @param udpPort the port on which nodes receive
+     * @param disabled the parts of the network that other programs provide, by the names of {@code NetworkPart}
      */
-    public record Overlay(int vni, int udpPort) {}
+    public record Overlay(
+            int vni,
+            int udpPort,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> disabled) {
+        public Overlay {
+            disabled = List.copyOf(Objects.requireNonNullElse(disabled, List.of()));
+        }
+
+        /** With all parts. */
+        public Overlay(int vni, int udpPort) {
+            this(vni, udpPort, List.of());
+        }
+    }
 
     /**
      * Secrets that make a machine a full control node.

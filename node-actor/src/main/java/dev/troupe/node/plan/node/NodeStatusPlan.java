@@ -11,6 +11,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.node.port.ImageFacts;
+import dev.troupe.node.port.NetworkNotReady;
 import dev.troupe.node.port.RuntimeStatus;
 import dev.troupe.protocol.node.ShutdownNotice;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -257,9 +258,7 @@ public final class NodeStatusPlan {
         if (!facts.runtime().runtime().ready()) {
             return "container runtime is down";
         }
-        return "container runtime network not ready: NetworkReady=false reason:"
-                + facts.runtime().network().reason() + " message:"
-                + facts.runtime().network().message();
+        return NetworkNotReady.describe(facts.runtime().network());
     }
 
     private static void set(

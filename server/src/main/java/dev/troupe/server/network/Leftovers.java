@@ -1,0 +1,52 @@
+package dev.troupe.server.network;
+
+import com.typesafe.config.Config;
+import dev.troupe.api.IpFamily;
+import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.server.settings.NodeConfig;
+import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.service.adapter.LabelledAddresses;
+import dev.troupe.service.adapter.LinkAnnouncer;
+import dev.troupe.service.adapter.NftCommand;
+import dev.troupe.service.dns.StandInProcess;
+import dev.troupe.service.plan.DnsFailoverScript;
+import dev.troupe.service.plan.NftablesScript;
+import dev.troupe.service.policy.plan.PolicyTable;
+import dev.troupe.vxlan.OverlaySettings;
+import dev.troupe.vxlan.adapter.LinuxOverlay;
+import dev.troupe.vxlan.adapter.LinuxPodNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Removes from the host what parts have left that ran before and are switched off now. */
+final class Leftovers {
+    private Leftovers() {}
+
+    /** The pods' bridge stays, since pods may still use it. Blocks; does nothing if all parts are on. */
+    static void remove(NodeConfig node, Config config, Path cniConfig) throws IOException {
+        NetworkSwitches switches = NetworkSwitches.from(config);
+        boolean overlay = switches.enabled(NetworkPart.POD_NETWORK);
+        boolean dns = switches.enabled(NetworkPart.DNS);
+        StringBuilder tables = new StringBuilder();
+        for (IpFamily family : IpFamily.values()) {
+            tables.append(overlay && dns ? "" : DnsFailoverScript.remove(family));
+            tables.append(switches.needsPacketRules() ? "" : NftablesScript.remove(family));
+        }
+        tables.append(switches.enabled(NetworkPart.NETWORK_POLICY) ? "" : PolicyTable.remove());
+        if (!tables.isEmpty()) {
+            new NftCommand().apply(tables.toString());
+        }
+        if (!overlay) {
+            Files.deleteIfExists(cniConfig.resolve(LinuxPodNetwork.CONFLIST));
+            new LinuxOverlay(OverlaySettings.from(config).device()).remove();
+        }
+        if (!dns) {
+            new StandInProcess(node.run()).end();
+            LinkAnnouncer.withdraw(ServiceNetworkConfig.from(config).dnsAddress());
+        }
+        if (!switches.enabled(NetworkPart.LOAD_BALANCER)) {
+            LabelledAddresses.clear();
+        }
+    }
+}
