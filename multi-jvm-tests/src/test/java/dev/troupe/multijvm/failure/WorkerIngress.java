@@ -122,7 +122,7 @@ final class WorkerIngress {
     }
 
     /** The status and the page. */
-    private static String page(Socket socket, String host) throws IOException {
+    static String page(Socket socket, String host) throws IOException {
         try (socket) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream()

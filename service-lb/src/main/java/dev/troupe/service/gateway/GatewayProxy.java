@@ -28,6 +28,7 @@ import dev.troupe.service.ingress.IngressSettings;
 import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.plan.PeerMachine;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -66,6 +67,7 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
     private Map<Integer, PortRoutes> tables = Map.of();
     private Set<PeerMachine> unreachable = Set.of();
     private @Nullable GatewayServer server;
+    private @Nullable Instant closedSince;
     private boolean synced;
     private boolean followsAll;
     private boolean replan = true;
@@ -261,10 +263,26 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
         return key.namespace() + '/' + key.name();
     }
 
+    /** After a restart or with a new address, ports are closed for a moment; withdrawing them would make it longer. */
+    private boolean isReopening(List<String> told, Set<Integer> open) {
+        if (tables.keySet().stream().noneMatch(port -> !open.contains(port) && told.contains(port.toString()))) {
+            closedSince = null;
+            return false;
+        }
+        Instant now = parts.clock().instant();
+        closedSince = closedSince == null ? now : closedSince;
+        if (now.isAfter(closedSince.plus(RETRY))) {
+            return false;
+        }
+        timers.startSingleTimer("reopening", new Update(), RETRY);
+        return true;
+    }
+
     /** The controller sends clients only to nodes that name the port. */
     private void report(StoredObject self, Set<Integer> open) {
         String ports = open.stream().map(String::valueOf).collect(Collectors.joining(","));
-        if (reporting || ports.equals(self.metadata().annotation(ProxyPorts.OPEN))) {
+        String told = self.metadata().annotation(ProxyPorts.OPEN);
+        if (isReopening(List.of(told.split(",", -1)), open) || reporting || ports.equals(told)) {
             return;
         }
         reporting = true;

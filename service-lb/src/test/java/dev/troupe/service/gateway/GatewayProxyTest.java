@@ -2,6 +2,7 @@ package dev.troupe.service.gateway;
 
 import static dev.troupe.service.gateway.GatewayCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.service.gateway.plan.ProxyPorts;
@@ -21,7 +22,14 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -319,6 +328,43 @@ final class GatewayProxyTest {
                         cluster.objects.existing(GatewayCluster.NODE).metadata().annotation(ProxyPorts.OPEN))
                 .doesNotContain("" + port));
         done(sockets.close());
+    }
+
+    /** The JDK's client asks for HTTP/2 with an upgrade. */
+    @Test
+    void servesBothFamiliesAndAppliesItsRulesAfterAnUpgrade() throws Exception {
+        rules("both", """
+                {matches: [{path: {value: '/up'}}], ->a, timeouts: {request: '1m'}},
+                {matches: [{path: {value: '/away'}}], filters: [{type: 'RequestRedirect', requestRedirect: {port: 81}}]}""");
+        int port = serve("both", HTTP);
+        cluster.objects.edit(
+                GatewayCluster.NODE,
+                node -> node.withArray("/status/addresses")
+                        .addObject()
+                        .put("type", "InternalIP")
+                        .put("address", "::1"));
+        for (String host : List.of(LOCAL, "[::1]")) {
+            try (HttpClient jdk =
+                    HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+                Function<String, HttpRequest> post =
+                        path -> HttpRequest.newBuilder(URI.create("http://" + host + ':' + port + path))
+                                .timeout(Duration.ofSeconds(10))
+                                .POST(BodyPublishers.ofString("order"))
+                                .build();
+                await().ignoreExceptionsInstanceOf(ConnectException.class)
+                        .untilAsserted(() -> assertThat(jdk.send(post.apply("/up"), BodyHandlers.ofString())
+                                        .body())
+                                .isEqualTo("a"));
+                assertThat(received).contains("a " + host + "/up order");
+                assertThat(jdk.send(post.apply("/other"), BodyHandlers.ofString())
+                                .statusCode())
+                        .isEqualTo(404);
+                assertThat(jdk.send(post.apply("/away"), BodyHandlers.ofString())
+                                .headers()
+                                .firstValue("location"))
+                        .hasValue("http://" + host + ":81/away");
+            }
+        }
     }
 
     private Answer secure(int port, String serverName, String host) throws Exception {

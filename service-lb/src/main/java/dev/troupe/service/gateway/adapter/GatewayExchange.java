@@ -7,11 +7,12 @@ import dev.troupe.service.gateway.plan.Filter;
 import dev.troupe.service.gateway.plan.PortRoutes;
 import dev.troupe.service.gateway.plan.RouteRequest;
 import dev.troupe.service.gateway.plan.Rule;
+import dev.troupe.service.ingress.adapter.BackendChooser;
 import dev.troupe.service.ingress.adapter.IngressHandler;
-import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.RequestPath;
 import dev.troupe.service.ingress.plan.ServiceBackendRef;
 import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -22,18 +23,19 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One request to a Gateway: finds its rule, applies the filters, and forwards it or answers with an error. */
 final class GatewayExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayExchange.class);
     private static final int NOT_FOUND = 404;
     private static final int MISDIRECTED = 421;
     private static final int INVALID = 500;
-    private static final int UNAVAILABLE = 503;
-    private static final int MOST_TRIED = 3;
 
     private final HttpServerRequest request;
     private final PortRoutes routes;
-    private final BackendTable backends;
+    private final BackendChooser backends;
     private final ReverseProxy relay;
     private final String host;
     private final String asked;
@@ -43,7 +45,7 @@ final class GatewayExchange {
     private final List<Filter.Headers> ofResponse = new ArrayList<>();
     private String path;
 
-    GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendTable backends, ReverseProxy relay) {
+    GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendChooser backends, ReverseProxy relay) {
         this.request = request;
         this.routes = routes;
         this.backends = backends;
@@ -81,7 +83,7 @@ final class GatewayExchange {
         if (redirect != null) {
             redirect(redirect, found.prefix());
         } else if (target != null && target.service() instanceof ServiceBackendRef service) {
-            forward(rule, service);
+            backends.choose(service, request, headers, some -> forward(rule, spoken(some, rule)), this::answer);
         } else {
             answer(INVALID, "the route has no valid backend; see its status");
         }
@@ -133,12 +135,7 @@ final class GatewayExchange {
         response.end();
     }
 
-    private void forward(Rule rule, ServiceBackendRef service) {
-        List<Backend> some = choose(service, rule);
-        if (some.isEmpty()) {
-            answer(UNAVAILABLE, "no pod is ready to serve this");
-            return;
-        }
+    private void forward(Rule rule, List<Backend> some) {
         String uri = withQuery(path);
         ProxyRequest passage = new ProxyRequest(
                 request.method(),
@@ -149,11 +146,7 @@ final class GatewayExchange {
                 failure -> IngressHandler.refuse(request, failure));
         HttpServerRequest front = mirrors.isEmpty() || ReverseProxy.asksForUpgrade(request)
                 ? request
-                : new MirroredRequest(
-                        request,
-                        body -> mirrors.forEach(mirror -> choose(mirror, rule).stream()
-                                .limit(1)
-                                .forEach(backend -> relay.mirror(backend, passage, body))));
+                : new MirroredRequest(request, body -> mirror(rule, passage, body));
         if (rule.timeout() instanceof Duration timeout) {
             relay.pass(front, passage, timeout);
         } else {
@@ -161,12 +154,19 @@ final class GatewayExchange {
         }
     }
 
+    private void mirror(Rule rule, ProxyRequest passage, Buffer body) {
+        for (ServiceBackendRef mirror : mirrors) {
+            backends.choose(
+                    mirror,
+                    request,
+                    headers,
+                    some -> relay.mirror(spoken(some, rule).getFirst(), passage, body),
+                    (code, why) -> LOG.debug("no copy is sent to {}: {}", mirror.service(), why));
+        }
+    }
+
     /** gRPC needs HTTP/2, whatever the Service's port says. */
-    private List<Backend> choose(ServiceBackendRef service, Rule rule) {
-        List<Backend> all = backends.find(service);
-        List<Backend> some = all.isEmpty()
-                ? all
-                : BackendTable.choose(all, ThreadLocalRandom.current().nextInt(), MOST_TRIED);
+    private static List<Backend> spoken(List<Backend> some, Rule rule) {
         return rule.grpc()
                 ? some.stream()
                         .map(each -> each.protocol() == Backend.Protocol.HTTP

@@ -5,6 +5,8 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.gateway.plan.PortRoutes;
 import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.service.ingress.adapter.BackendChooser;
+import dev.troupe.service.ingress.adapter.ExternalNames;
 import dev.troupe.service.ingress.adapter.IngressLoop;
 import dev.troupe.service.ingress.adapter.IngressPort;
 import dev.troupe.service.ingress.adapter.IngressServer;
@@ -20,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -58,12 +61,16 @@ public final class GatewayServer {
         this.certificates = certificates;
         this.taken = taken;
         this.opened = opened;
+        // No route leads to an external name, so none is resolved.
+        BackendChooser chooser = new BackendChooser(
+                backends,
+                new ExternalNames(name -> List.of(), () -> address -> Optional.of("is not served"), Runnable::run));
         FirstRequestGuard guard = new FirstRequestGuard(settings);
         this.vertx = EventLoops.start(settings.eventLoops(), guard);
         this.loops = IngressLoop.all((VertxInternal) vertx, settings, relay -> request -> {
             guard.begun(request);
             if (tables.get(request.localAddress().port()) instanceof PortRoutes routes) {
-                new GatewayExchange(request, routes, backends, relay).begin();
+                new GatewayExchange(request, routes, chooser, relay).begin();
             } else {
                 request.connection().close();
             }
