@@ -50,7 +50,7 @@ selinux_permissive() {
 firewall() {
   # Only if firewalld runs. docs/install.md lists the ports.
   systemctl is-active --quiet firewalld || return 0
-  firewall-cmd --permanent --add-port={80,443,6443}/tcp --add-port=30000-32767/{tcp,udp}
+  firewall-cmd --permanent --add-port={80,443,6443,28000-29999}/tcp --add-port=30000-32767/{tcp,udp}
   [ ${#nodes[@]} -gt 0 ] || mapfile -t nodes < <(ip -o -4 addr show | awk -v own="$address/" 'index($4, own) == 1 { print $4 }')
   local node port
   for port in {10250,25520,25521}/tcp {4789,7946}/udp; do
