@@ -186,6 +186,7 @@ class ITWorkerNodes {
     @Order(2)
     void everyNodeServesAnIngress() throws Exception {
         new WorkerIngress(cluster, kubectl).ingress();
+        new WorkerGateway(cluster, kubectl).run();
     }
 
     @Test
