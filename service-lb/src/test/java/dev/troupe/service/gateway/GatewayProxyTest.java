@@ -1,9 +1,14 @@
 package dev.troupe.service.gateway;
 
+import static dev.troupe.service.gateway.GatewayRequests.LOCAL;
+import static dev.troupe.service.gateway.GatewayRequests.done;
+import static dev.troupe.service.gateway.GatewayRequests.send;
+import static dev.troupe.service.gateway.GatewayRequests.to;
 import static dev.troupe.service.gateway.GatewayCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.service.gateway.GatewayRequests.Answer;
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.service.gateway.plan.ProxyPorts;
 import io.vertx.core.Future;
@@ -47,15 +52,12 @@ import org.junit.jupiter.api.TestInstance;
 /** The controller and a node's proxy together, with real clients and pods. Each test has a Gateway of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class GatewayProxyTest {
-    private static final String LOCAL = "127.0.0.1";
     private static final String HTTP = "{name: 'http', port: 8080, protocol: 'HTTP'}";
 
     private final GatewayCluster cluster = new GatewayCluster();
     private final Vertx vertx = EventLoops.start(1);
     private final HttpClientAgent client = vertx.createHttpClient();
     private final List<String> received = new CopyOnWriteArrayList<>();
-
-    private record Answer(int code, MultiMap headers, String body, String grpcStatus, String certificate) {}
 
     @BeforeAll
     void begin() throws Exception {
@@ -93,10 +95,6 @@ final class GatewayProxyTest {
         done(vertx.close());
     }
 
-    private static <T> T done(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-    }
-
     /** Creates a Gateway after its routes, and returns the node's port. */
     private int serve(String name, String listeners) {
         cluster.gateway("shop/" + name, listeners);
@@ -115,43 +113,6 @@ final class GatewayProxyTest {
 
     private void rules(String gateway, String rules) {
         route("HTTPRoute", gateway, "parentRefs: [{name: '" + gateway + "'}], rules: [" + rules + ']');
-    }
-
-    /** @param target the host, then the path */
-    private static RequestOptions to(int port, String target, String... headers) {
-        int slash = target.indexOf('/');
-        RequestOptions options = new RequestOptions()
-                .setServer(SocketAddress.inetSocketAddress(port, LOCAL))
-                .setHost(target.substring(0, slash))
-                .setPort(8080)
-                .setURI(target.substring(slash));
-        for (int i = 0; i < headers.length; i += 2) {
-            options.addHeader(headers[i], headers[i + 1]);
-        }
-        return options;
-    }
-
-    private static Answer send(HttpClientAgent client, RequestOptions options, String body) throws Exception {
-        return done(client.request(options)
-                .compose(request -> request.send(body)
-                        .compose(response -> response.body()
-                                .map(bytes -> new Answer(
-                                        response.statusCode(),
-                                        response.headers(),
-                                        bytes.toString(),
-                                        Objects.toString(
-                                                response.getTrailer("grpc-status"), response.getHeader("grpc-status")),
-                                        subject(request.connection()))))));
-    }
-
-    private static String subject(HttpConnection connection) {
-        try {
-            return connection.isSsl()
-                    ? connection.sslSession().getPeerPrincipal().getName()
-                    : "";
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private Answer get(int port, String target, String... headers) throws Exception {

@@ -3,7 +3,7 @@ package dev.troupe.service.gateway.adapter;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
 import dev.troupe.httpproxy.ReverseProxy;
-import dev.troupe.service.gateway.plan.Filter;
+import dev.troupe.service.gateway.plan.RouteFilter;
 import dev.troupe.service.gateway.plan.PortRoutes;
 import dev.troupe.service.gateway.plan.RouteRequest;
 import dev.troupe.service.gateway.plan.Rule;
@@ -42,7 +42,7 @@ final class GatewayExchange {
     private final RouteRequest compared;
     private final MultiMap headers;
     private final List<ServiceBackendRef> mirrors = new ArrayList<>();
-    private final List<Filter.Headers> ofResponse = new ArrayList<>();
+    private final List<RouteFilter.Headers> ofResponse = new ArrayList<>();
     private String path;
 
     GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendChooser backends, ReverseProxy relay) {
@@ -76,7 +76,7 @@ final class GatewayExchange {
         }
         Rule rule = found.rule();
         Rule.Target target = rule.choose(ThreadLocalRandom.current()::nextInt);
-        Filter.Redirect redirect = apply(rule.filters(), found.prefix());
+        RouteFilter.Redirect redirect = apply(rule.filters(), found.prefix());
         if (redirect == null && target != null) {
             redirect = apply(target.filters(), found.prefix());
         }
@@ -90,14 +90,14 @@ final class GatewayExchange {
     }
 
     /** Returns the redirect among them, if there is one. */
-    private Filter.@Nullable Redirect apply(List<Filter> filters, String prefix) {
-        Filter.Redirect found = null;
-        for (Filter filter : filters) {
+    private RouteFilter.@Nullable Redirect apply(List<RouteFilter> filters, String prefix) {
+        RouteFilter.Redirect found = null;
+        for (RouteFilter filter : filters) {
             switch (filter) {
-                case Filter.Headers change when change.ofResponse() -> ofResponse.add(change);
-                case Filter.Headers change -> change(change, headers);
-                case Filter.Redirect redirect -> found = redirect;
-                case Filter.Rewrite(String hostname, Filter.PathChange change) -> {
+                case RouteFilter.Headers change when change.ofResponse() -> ofResponse.add(change);
+                case RouteFilter.Headers change -> change(change, headers);
+                case RouteFilter.Redirect redirect -> found = redirect;
+                case RouteFilter.Rewrite(String hostname, RouteFilter.PathChange change) -> {
                     if (change.whole() != null || change.prefix() != null) {
                         path = change.apply(asked, prefix);
                     }
@@ -105,7 +105,7 @@ final class GatewayExchange {
                         headers.set(HttpHeaders.HOST, hostname);
                     }
                 }
-                case Filter.Mirror(ServiceBackendRef service, double share) -> {
+                case RouteFilter.Mirror(ServiceBackendRef service, double share) -> {
                     if (ThreadLocalRandom.current().nextDouble() < share) {
                         mirrors.add(service);
                     }
@@ -115,7 +115,7 @@ final class GatewayExchange {
         return found;
     }
 
-    private static void change(Filter.Headers change, MultiMap headers) {
+    private static void change(RouteFilter.Headers change, MultiMap headers) {
         change.remove().forEach(headers::remove);
         change.set().forEach(headers::set);
         change.add().forEach(headers::add);
@@ -125,7 +125,7 @@ final class GatewayExchange {
         return request.query() == null ? target : target + '?' + request.query();
     }
 
-    private void redirect(Filter.Redirect redirect, String prefix) {
+    private void redirect(RouteFilter.Redirect redirect, String prefix) {
         String target = withQuery(redirect.path().apply(asked, prefix));
         HttpServerResponse response = request.resume()
                 .response()

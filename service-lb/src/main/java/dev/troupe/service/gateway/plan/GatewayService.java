@@ -1,5 +1,6 @@
 package dev.troupe.service.gateway.plan;
 
+import dev.troupe.api.view.ObjectMetaView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -57,7 +58,7 @@ public final class GatewayService {
         ObjectNode service = present != null
                 ? present.tree()
                 : owned("v1", "Service", key(owner.key()).name(), owner);
-        metadata(Json.child(service, "metadata"), owner);
+        metadata(service, owner);
         ObjectNode spec = Json.child(service, "spec").put("type", "LoadBalancer");
         if (present == null) {
             spec.put("externalTrafficPolicy", "Local").put("ipFamilyPolicy", "PreferDualStack");
@@ -86,17 +87,17 @@ public final class GatewayService {
         return all.isEmpty() ? Optional.empty() : Optional.of(service);
     }
 
-    private static void metadata(ObjectNode metadata, StoredObject gateway) {
-        List<String> before =
-                List.of(Json.text(metadata.path("annotations"), COPIED).split(",", -1));
+    private static void metadata(ObjectNode service, StoredObject gateway) {
+        List<String> before = List.of(ObjectMetaView.of(service).annotation(COPIED).split(",", -1));
+        ObjectNode metadata = Json.child(service, "metadata");
         List<String> copied = new ArrayList<>();
-        for (String field : List.of("labels", "annotations")) {
-            ObjectNode values = Json.child(metadata, field);
-            values.properties().removeIf(entry -> before.contains(field + ':' + entry.getKey()));
-            for (Map.Entry<String, JsonNode> entry :
-                    gateway.view().at("/spec/infrastructure").path(field).properties()) {
-                values.put(entry.getKey(), entry.getValue().asText());
-                copied.add(field + ':' + entry.getKey());
+        for (Map.Entry<String, ObjectNode> field : Map.of(
+                "labels", Json.child(metadata, "labels"), "annotations", Json.child(metadata, "annotations")).entrySet()) {
+            String prefix = field.getKey() + ':';
+            field.getValue().properties().removeIf(entry -> before.contains(prefix + entry.getKey()));
+            for (Map.Entry<String, JsonNode> entry : gateway.view().at("/spec/infrastructure").path(field.getKey()).properties()) {
+                field.getValue().put(entry.getKey(), entry.getValue().asText());
+                copied.add(prefix + entry.getKey());
             }
         }
         Json.child(metadata, "annotations").put(COPIED, copied.stream().sorted().collect(Collectors.joining(",")));

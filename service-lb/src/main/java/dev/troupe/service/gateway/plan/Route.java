@@ -145,19 +145,19 @@ final class Route {
         return sum;
     }
 
-    private List<Filter> filters(JsonNode owner) {
-        List<Filter> filters = new ArrayList<>();
+    private List<RouteFilter> filters(JsonNode owner) {
+        List<RouteFilter> filters = new ArrayList<>();
         for (JsonNode filter : owner.path("filters")) {
             String type = Json.text(filter, "type");
             switch (type) {
                 case "RequestHeaderModifier" -> filters.add(headers(false, filter.path("requestHeaderModifier")));
                 case "ResponseHeaderModifier" -> filters.add(headers(true, filter.path("responseHeaderModifier")));
                 case "URLRewrite" ->
-                    filters.add(new Filter.Rewrite(
+                    filters.add(new RouteFilter.Rewrite(
                             Json.text(filter.path("urlRewrite"), "hostname"), path(filter.at("/urlRewrite/path"))));
                 case "RequestRedirect" -> {
                     JsonNode to = filter.path("requestRedirect");
-                    filters.add(new Filter.Redirect(
+                    filters.add(new RouteFilter.Redirect(
                             Json.text(to, "scheme"),
                             Json.text(to, "hostname"),
                             to.path("port").asInt(),
@@ -166,7 +166,7 @@ final class Route {
                 }
                 case "RequestMirror" -> {
                     if (service(filter.at("/requestMirror/backendRef")) instanceof ServiceBackendRef target) {
-                        filters.add(new Filter.Mirror(target, share(filter.path("requestMirror"))));
+                        filters.add(new RouteFilter.Mirror(target, share(filter.path("requestMirror"))));
                     }
                 }
                 case "ExtensionRef" -> {}
@@ -183,19 +183,19 @@ final class Route {
                 : mirror.path("percent").asDouble(100) / 100;
     }
 
-    private static Filter.PathChange path(JsonNode change) {
+    private static RouteFilter.PathChange path(JsonNode change) {
         String whole = change.path("replaceFullPath").textValue();
         String prefix = change.path("replacePrefixMatch").textValue();
         if ((whole != null && !PATH.matches(whole)) || (prefix != null && !PATH.matches(prefix))) {
             throw new IllegalArgumentException("the new path has characters that must be percent-encoded");
         }
-        return new Filter.PathChange(whole, prefix);
+        return new RouteFilter.PathChange(whole, prefix);
     }
 
-    private static Filter headers(boolean ofResponse, JsonNode change) {
+    private static RouteFilter headers(boolean ofResponse, JsonNode change) {
         List<String> remove = Json.texts(change.path("remove"));
         remove.forEach(Route::requireChangeable);
-        return new Filter.Headers(ofResponse, values(change.path("set")), values(change.path("add")), remove);
+        return new RouteFilter.Headers(ofResponse, values(change.path("set")), values(change.path("add")), remove);
     }
 
     private static Map<String, String> values(JsonNode headers) {

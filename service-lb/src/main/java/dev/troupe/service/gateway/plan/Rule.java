@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param timeout for the whole exchange; zero for no limit, null if the rule has no timeouts
  */
 public record Rule(
-        List<Filter> filters,
+        List<RouteFilter> filters,
         List<Target> targets,
         @Nullable Duration timeout,
         boolean grpc) {
 
     /** @param service null if the reference is invalid: its share of the requests fails */
-    public record Target(@Nullable ServiceBackendRef service, int weight, List<Filter> filters) {}
+    public record Target(@Nullable ServiceBackendRef service, int weight, List<RouteFilter> filters) {}
 
     /**
      * A target, by weight; null if there is none.

@@ -8,19 +8,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A filter of a rule or of a backend. */
-public sealed interface Filter {
+public sealed interface RouteFilter {
     /** Changes the headers of the response, or else of the request. */
     record Headers(boolean ofResponse, Map<String, String> set, Map<String, String> add, List<String> remove)
-            implements Filter {}
+            implements RouteFilter {}
 
     /** @param hostname empty to keep it */
-    record Rewrite(String hostname, PathChange path) implements Filter {}
+    record Rewrite(String hostname, PathChange path) implements RouteFilter {}
 
     /** @param share of the requests, from 0 to 1 */
-    record Mirror(ServiceBackendRef target, double share) implements Filter {}
+    record Mirror(ServiceBackendRef target, double share) implements RouteFilter {}
 
     /** Empty texts and the port 0 keep what the request has. */
-    record Redirect(String scheme, String hostname, int port, PathChange path, int code) implements Filter {
+    record Redirect(String scheme, String hostname, int port, PathChange path, int code) implements RouteFilter {
         /**
          * The header {@code Location}.
          *
