@@ -97,6 +97,8 @@ class ControllerRolesTest {
                     "EndpointsController",
                     List.of("system:controller:endpoint-controller", "system:controller:endpointslice-controller")),
             Map.entry("IngressStatusController", List.of("system:controller:ingress-status-controller")),
+            Map.entry("GatewayController", List.of("system:controller:gateway-controller")),
+            Map.entry("GatewayProxy", List.of("system:node")),
             Map.entry("ServiceAllocationRepairer", List.of("system:controller:service-ip-repair-controller")),
             Map.entry("ServiceCidrController", List.of("system:controller:service-cidrs-controller")),
             Map.entry("BgpPeerStatusController", List.of("system:controller:bgp-peer-controller")),

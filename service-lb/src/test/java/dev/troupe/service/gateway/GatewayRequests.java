@@ -58,5 +58,4 @@ final class GatewayRequests {
             throw new IllegalStateException(e);
         }
     }
-
 }

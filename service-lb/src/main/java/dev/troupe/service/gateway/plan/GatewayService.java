@@ -1,6 +1,5 @@
 package dev.troupe.service.gateway.plan;
 
-import dev.troupe.api.view.ObjectMetaView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.ServiceEndpoints;
 import dev.troupe.protocol.object.StoredObject;
@@ -88,14 +88,19 @@ public final class GatewayService {
     }
 
     private static void metadata(ObjectNode service, StoredObject gateway) {
-        List<String> before = List.of(ObjectMetaView.of(service).annotation(COPIED).split(",", -1));
+        List<String> before =
+                List.of(ObjectMetaView.of(service).annotation(COPIED).split(",", -1));
         ObjectNode metadata = Json.child(service, "metadata");
         List<String> copied = new ArrayList<>();
         for (Map.Entry<String, ObjectNode> field : Map.of(
-                "labels", Json.child(metadata, "labels"), "annotations", Json.child(metadata, "annotations")).entrySet()) {
+                        "labels", Json.child(metadata, "labels"), "annotations", Json.child(metadata, "annotations"))
+                .entrySet()) {
             String prefix = field.getKey() + ':';
             field.getValue().properties().removeIf(entry -> before.contains(prefix + entry.getKey()));
-            for (Map.Entry<String, JsonNode> entry : gateway.view().at("/spec/infrastructure").path(field.getKey()).properties()) {
+            for (Map.Entry<String, JsonNode> entry : gateway.view()
+                    .at("/spec/infrastructure")
+                    .path(field.getKey())
+                    .properties()) {
                 field.getValue().put(entry.getKey(), entry.getValue().asText());
                 copied.add(prefix + entry.getKey());
             }
