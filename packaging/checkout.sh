@@ -55,6 +55,8 @@ iptables-legacy iptables iptables-legacy
 pgbouncer pgbouncer pgbouncer
 $wireguard_programs
 tcpdump tcpdump tcpdump
+bird bird2 bird
+gobgpd gobgpd golang-github-osrg-gobgp
 prometheus prometheus golang-github-prometheus"
 
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor

@@ -8,6 +8,7 @@ AutoReqProv: no
 Requires: bash, systemd, containerd, (crun or runc), containernetworking-plugins, nftables, conntrack-tools, iproute
 Requires: util-linux, kmod, procps-ng, catatonit, ca-certificates
 Recommends: crun, openssl, wireguard-tools, (container-selinux if selinux-policy)
+Suggests: bird
 
 # Prevents changes to the files, because the JVM's cache is valid only for unchanged files.
 %global __os_install_post %{nil}

@@ -1,7 +1,6 @@
 package dev.troupe.service.loadbalancer;
 
 import dev.troupe.api.Failures;
-import dev.troupe.api.IpAddress;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
@@ -10,6 +9,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
+import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.port.BalancerLink;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.time.Duration;
@@ -197,9 +197,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             neighbours.gone(name);
             return;
         }
-        node.status().internalIPs().stream()
-                .flatMap(text -> IpAddress.read(text).stream())
-                .forEach(address -> nodeNames.put(address.toString(), name));
+        ServiceSpecs.nodeAddresses(node).forEach(address -> nodeNames.put(address.toString(), name));
         if (node.metadata().labels().containsKey(BalancedServices.EXCLUDED)) {
             excluded.add(name);
         }

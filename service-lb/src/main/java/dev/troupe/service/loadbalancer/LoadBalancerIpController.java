@@ -134,8 +134,7 @@ public final class LoadBalancerIpController implements Reconciler<String> {
     private void nodeChanged(Change change, Consumer<String> queue) {
         Set<String> addresses = change.type() == Change.Type.DELETED
                 ? Set.of()
-                : change.object().asNode().status().internalIPs().stream()
-                        .flatMap(text -> IpAddress.read(text).stream())
+                : ServiceSpecs.nodeAddresses(change.object().asNode()).stream()
                         .map(IpAddress::toString)
                         .collect(Collectors.toSet());
         if (pools.node(change.object().key().name(), addresses)) {

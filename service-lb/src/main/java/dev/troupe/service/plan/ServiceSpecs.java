@@ -111,7 +111,7 @@ public final class ServiceSpecs {
     public static Set<IpAddress> nodeAddresses(NodeView node) {
         Set<IpAddress> addresses = new HashSet<>();
         for (String address : node.status().internalIPs()) {
-            IpAddress.readV4(address).ifPresent(addresses::add);
+            IpAddress.read(address).ifPresent(addresses::add);
         }
         return addresses;
     }

@@ -206,6 +206,20 @@ class ITBgp {
         };
     }
 
+    @Test
+    void aBirdThatEndsIsStartedAgain() throws IOException {
+        cluster.peer("router", "{}");
+        startJvm(1);
+        Path pidFile = directory.resolve("n1/bgp/bird.pid");
+        await().until(() -> cluster.condition(1, "router").exists());
+        String pid = Files.readString(pidFile);
+        ProcessHandle.of(Long.parseLong(pid.strip())).orElseThrow().destroyForcibly();
+        await().until(() -> !Files.readString(pidFile).equals(pid));
+        await().ignoreExceptions()
+                .until(() -> site.run(1, "birdc -s " + directory + "/n1/bgp/bird.ctl show route")
+                        .contains(V4));
+    }
+
     /** GoBGP has no BFD. The hold time is too long to be the cause. */
     @Test
     void bfdEndsTheSessionOfADeadNode() throws IOException {

@@ -77,6 +77,7 @@ public final class BirdProcess implements BgpDaemon {
 
     @Override
     public void run(String config) throws IOException {
+        log.rotate();
         if (running(BIRD).isEmpty()) {
             startBird(config);
         } else if (!config.equals(loaded)) {
@@ -89,7 +90,6 @@ public final class BirdProcess implements BgpDaemon {
             String birdc = program().resolveSibling("birdc").toString();
             start(KEEPER, "sh", "-c", keeperScript(), KEEPER, birdc, Long.toString(unconfirmed.toSeconds()));
         }
-        log.rotate();
     }
 
     private Path program() throws NotInstalled {
@@ -112,7 +112,8 @@ public final class BirdProcess implements BgpDaemon {
         }
         DurableFiles.write(configFile, DurableFiles.Access.PRIVATE, config);
         Files.deleteIfExists(socket.path());
-        Process bird = start(BIRD, program, "-f", "-c", configFile.toString(), "-s", "bird.ctl");
+        // Its timers must hold on a busy node. Without the right to do so, nice only warns.
+        Process bird = start(BIRD, "nice", "-n", "-10", program, "-f", "-c", configFile.toString(), "-s", "bird.ctl");
         // BIRD creates its socket before it reads the configuration, and answers after that.
         ElasticDeadline deadline = ElasticDeadline.after(START, bird.toHandle());
         while (true) {
