@@ -17,6 +17,7 @@ import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
@@ -31,6 +32,7 @@ import dev.troupe.scheduler.Rebalancer;
 import dev.troupe.scheduler.Scheduler;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.scheduler.TaintEviction;
+import dev.troupe.server.network.NetworkSwitches;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.allocator.ServiceAllocationRepairer;
 import dev.troupe.service.allocator.ServiceCidrController;
@@ -140,15 +142,12 @@ final class ClusterSingletons {
                 ControllerActivator.create(layer.entities(), feed, KindRegistry.controlled(kinds)));
         ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
         started.once("endpoints-controller", EndpointsController.create(config.getInt("troupe.api.port"), parts));
-        started.once("ingress-status-controller", IngressStatusController.create(parts));
         started.once("service-ip-repair-controller", ServiceAllocationRepairer.create(ranges.nodePorts(), parts));
-        started.once("load-balancer-controller", LoadBalancerIpController.create(ranges.reserved(), parts));
+        started.switchable(NetworkSwitches.from(config), ranges, parts);
         // No checks in /readyz: they would fail while the oldest node still runs a version without these.
         started.spawn("service-cidrs", ServiceCidrController.create(ranges.clusterIps(parts::feed), parts));
-        started.spawn("bgp-peer-controller", BgpPeerStatusController.create(parts));
         started.spawn("resource-claims", ResourceClaimController.create(parts));
         started.spawn("device-taint-eviction", DeviceTaintEviction.create(parts));
-        started.spawn("gateway-controller", GatewayController.create(parts));
         if (config.getBoolean(Rebalancer.ENABLED)) {
             // No check in /readyz: it would fail while the oldest node still runs without the setting.
             ObjectClient evictions = new EvictionClient(layer.objects(), feed);
@@ -156,6 +155,19 @@ final class ClusterSingletons {
                     "rebalancer", Rebalancer.create(layer.componentAuthorizer().context(evictions, events), config));
         }
         return started;
+    }
+
+    /** A controller that is switched off has no check in /readyz. */
+    private void switchable(NetworkSwitches switches, ServiceNetworkConfig ranges, Controller.Context parts) {
+        if (switches.enabled(NetworkPart.INGRESS)) {
+            once("ingress-status-controller", IngressStatusController.create(parts));
+            // No check: it would fail while the oldest node still runs a version without it.
+            spawn("gateway-controller", GatewayController.create(parts));
+        }
+        if (switches.enabled(NetworkPart.LOAD_BALANCER)) {
+            once("load-balancer-controller", LoadBalancerIpController.create(ranges.reserved(), parts));
+            spawn("bgp-peer-controller", BgpPeerStatusController.create(parts));
+        }
     }
 
     /** When a former ledger may have charged its last write: only this node's are known. */

@@ -29,7 +29,10 @@ import org.slf4j.LoggerFactory;
 final class ForeignNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(ForeignNetwork.class);
 
-    /** Identifies the route for cluster IPs, and lets any other one for the same range win. */
+    /** Identifies the routes for cluster IPs. */
+    private static final String ORIGIN = "242";
+
+    /** Lets any other route for the same range win. */
     private static final String METRIC = "4242";
 
     private final String self;
@@ -103,15 +106,19 @@ final class ForeignNetwork {
      */
     private static void route(IpNetwork services, String device) {
         try {
-            Subprocess.output("ip", "route", "replace", services.toString(), "dev", device, "metric", METRIC);
+            Subprocess.output(
+                    "ip", "route", "replace", services.toString(), "dev", device, "proto", ORIGIN, "metric", METRIC);
         } catch (IOException e) {
             LOG.warn("this node needs a default route to reach Services in {}: {}", services, Failures.text(e));
         }
     }
 
-    /** Removes the route for these cluster IPs, if there is one. */
-    static void removeRoute(IpNetwork services) throws IOException {
-        Subprocess.Result result = Subprocess.run("ip", "route", "delete", services.toString(), "metric", METRIC);
-        LOG.debug("removing the route to {}: {}", services, result.said());
+    /** Removes the routes for cluster IPs, if there are any. */
+    static void removeRoutes() throws IOException {
+        for (String family : List.of("-4", "-6")) {
+            Subprocess.Result result =
+                    Subprocess.run("ip", family, "route", "flush", "proto", ORIGIN, "metric", METRIC);
+            LOG.debug("removing the routes for cluster IPs: {}", result.said());
+        }
     }
 }

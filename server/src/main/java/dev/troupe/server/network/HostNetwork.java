@@ -54,13 +54,14 @@ public final class HostNetwork {
         new LinuxPodNetwork(network, cniConfig).remove();
         String dnsAddress = ServiceNetworkConfig.from(config).dnsAddress();
         for (IpNetwork pods : podRanges(config).networks()) {
-            OtherFirewalls.close(FirewallExceptions.ofPods(network.bridge(), pods.toString(), dnsAddress));
+            OtherFirewalls.close(FirewallExceptions.ofPods(ForeignNetwork.bridge(config), pods.toString(), dnsAddress));
         }
         new NftCommand().apply(PolicyTable.remove());
         for (IpFamily family : IpFamily.values()) {
             new NftCommand().apply(NftablesScript.remove(family) + DnsFailoverScript.remove(family));
         }
         new NftCommand().apply(StrayPackets.remove());
+        ForeignNetwork.removeRoutes();
         LabelledAddresses.clear();
         LinkAnnouncer.withdraw(dnsAddress);
         String shared = config.getString("troupe.cluster.shared-address");

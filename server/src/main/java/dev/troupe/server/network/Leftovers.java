@@ -1,12 +1,13 @@
 package dev.troupe.server.network;
 
 import com.typesafe.config.Config;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LabelledAddresses;
-import dev.troupe.service.adapter.LinkAnnouncer;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.service.plan.DnsFailoverScript;
@@ -18,9 +19,13 @@ import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Removes from the host what parts have left that ran before and are switched off now. */
 final class Leftovers {
+    private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
+
     private Leftovers() {}
 
     /** The pods' bridge stays, since pods may still use it. Blocks; does nothing if all parts are on. */
@@ -41,9 +46,17 @@ final class Leftovers {
             Files.deleteIfExists(cniConfig.resolve(LinuxPodNetwork.CONFLIST));
             new LinuxOverlay(OverlaySettings.from(config).device()).remove();
         }
+        if (!switches.enabled(NetworkPart.SERVICE_PROXY)) {
+            ForeignNetwork.removeRoutes();
+        }
         if (!dns) {
             new StandInProcess(node.run()).end();
-            LinkAnnouncer.withdraw(ServiceNetworkConfig.from(config).dnsAddress());
+            // Only from lo: kube-proxy may have the same address on a device of its own.
+            IpAddress address =
+                    IpAddress.parse(ServiceNetworkConfig.from(config).dnsAddress());
+            Subprocess.Result result =
+                    Subprocess.run("ip", "address", "delete", address + "/" + address.bits(), "dev", "lo");
+            LOG.debug("removing the address of DNS: {}", result.said());
         }
         if (!switches.enabled(NetworkPart.LOAD_BALANCER)) {
             LabelledAddresses.clear();

@@ -32,6 +32,15 @@ class NftablesScriptTest {
     }
 
     @Test
+    void masqueradingCanBeLeftToAPlugin() {
+        IpNetwork own = IpNetwork.parse("10.244.1.0/24");
+        assertThat(NftablesScript.full(
+                        new MasqueradeConfig(own, List.of(), List.of(), false, false), HostPortMap.EMPTY))
+                .doesNotContain("224.0.0.0/4")
+                .contains("meta mark and");
+    }
+
+    @Test
     void betweenPodsOfOneNodeTheSourceStaysWhereTheAnswerIsRecognised() {
         IpNetwork own = IpNetwork.parse("10.244.1.0/30");
         List<IpNetwork> all = List.of(IpNetwork.parse("10.244.0.0/16"));

@@ -42,6 +42,27 @@ class NodeHealthPlanTest {
     }
 
     @Test
+    void aNodeThatAwaitsItsNetworkPluginLosesNoPods() {
+        ObjectNode node = tree("False", "[]");
+        ((ObjectNode) node.at("/status/conditions/1")).put("message", NodeView.NO_NETWORK + ": NetworkReady=false");
+        assertThat(NodeView.of(node).isWorking()).as("on Troupe's own network").isFalse();
+        node.putObject("metadata").putObject("annotations").put(NodeView.FOREIGN_NETWORK, "true");
+        node.withArray("/status/conditions")
+                .addObject()
+                .put("type", "NetworkUnavailable")
+                .put("status", "True");
+        assertThat(taints(Objects.requireNonNull(
+                        NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))))
+                .containsExactly(
+                        "node.kubernetes.io/not-ready:NoSchedule", "node.kubernetes.io/network-unavailable:NoSchedule");
+        assertThat(Objects.requireNonNull(NodeHealthPlan.statusPatch(NodeView.of(node), NodeReachability.LOST, NOW))
+                        .at("/status/conditions")
+                        .findValuesAsText("status"))
+                .as("the plugin's condition stays")
+                .containsExactly("Unknown", "Unknown", "True");
+    }
+
+    @Test
     void nothingIsKnownOfALostNode() {
         ObjectNode patch =
                 Objects.requireNonNull(NodeHealthPlan.statusPatch(node("True", "[]"), NodeReachability.LOST, NOW));
