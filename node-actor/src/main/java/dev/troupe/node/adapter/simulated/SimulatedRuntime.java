@@ -45,6 +45,8 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     private static final IpNetwork PODS = IpNetwork.parse("10.128.0.0/9");
 
+    private volatile RuntimeStatus.Condition network = READY;
+
     private final SimulatedHost host;
     private final Behaviour behaviour;
     private final Timer timer;
@@ -104,9 +106,14 @@ public final class SimulatedRuntime implements ContainerRuntime {
         return after(Duration.ZERO, () -> new RuntimeVersion("simulated", "1.0", "v1"));
     }
 
+    /** Sets what the status says about the network; sandboxes start regardless. */
+    public void reportNetwork(RuntimeStatus.Condition condition) {
+        network = condition;
+    }
+
     @Override
     public CompletionStage<RuntimeStatus> status() {
-        return after(Duration.ZERO, () -> new RuntimeStatus(READY, READY));
+        return after(Duration.ZERO, () -> new RuntimeStatus(READY, network));
     }
 
     @Override
