@@ -11,9 +11,9 @@ columns:
 - {name: Address, path: /spec/address, type: string, description: The router's address.}
 - {name: ASN, path: /spec/peerASN, type: integer, description: The router's autonomous system.}
 - {name: Sessions, path: /status/sessions, type: string, description: "The nodes whose session works, and the selected nodes."}
-- {name: Reason, path: /status/conditions/0/reason, type: string, description: "Established, or the cause of a failed session."}
-- {name: Message, path: /status/conditions/0/message, type: string, wide: true, description: The details of the cause.}
-creationRank: 60
+- {name: Reason, path: /status/reason, type: string, description: "Established, or the cause of a failed session."}
+- {name: Message, path: /status/message, type: string, wide: true, description: The details of the cause.}
+creationRank: 65
 code:
   defaults: dev.troupe.api.defaults.BgpDefaults#peer
   validation: dev.troupe.api.validation.networking.BgpPeerValidation
@@ -47,4 +47,6 @@ types:
   description: The state of the sessions with a router. Each Node has the condition bgp.troupe.dev/NAME for its own.
   fields:
   - {name: conditions, type: "[]io.k8s.apimachinery.pkg.apis.meta.v1.Condition", mergeKey: type, description: Ready is true if the sessions of all selected nodes work.}
+  - {name: message, type: string, description: The message of the condition Ready.}
+  - {name: reason, type: string, description: The reason of the condition Ready.}
   - {name: sessions, type: string, description: "The number of nodes whose session works, and that of the selected nodes, as in 2/3."}

@@ -91,6 +91,7 @@ class ArchitectureTest {
             "RotatingFile",
             // Files that each start of a node or a pod writes again, and temporary ones.
             "AtomicWriter",
+            "BirdProcess",
             "Download",
             "ImageArchive",
             "ImageArchiveNormalizer",

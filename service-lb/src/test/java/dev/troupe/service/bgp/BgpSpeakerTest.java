@@ -158,7 +158,7 @@ class BgpSpeakerTest {
                     Duration.ofMillis(10),
                     Runnable::run)));
             ResourceKey peer = cluster.peer("lonely", "{}");
-            await().until(() -> status(peer).at("/conditions/0/reason").asText().equals("BirdMissing"));
+            await().until(() -> status(peer).path("reason").asText().equals("BirdMissing"));
             assertThat(status(peer).path("sessions").asText()).isEqualTo("0/2");
             assertThat(status(peer).at("/conditions/0/message").asText())
                     .startsWith("node-1: the program bird is not installed")

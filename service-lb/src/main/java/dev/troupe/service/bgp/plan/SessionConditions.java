@@ -87,7 +87,7 @@ public final class SessionConditions {
             ready.put("reason", first.reason().isEmpty() ? "NotReported" : first.reason())
                     .put("message", failing.getFirst().metadata().name() + ": " + cause + others(failing));
         }
-        return status;
+        return status.put("reason", Json.text(ready, "reason")).put("message", Json.text(ready, "message"));
     }
 
     private static String others(List<NodeView> failing) {
