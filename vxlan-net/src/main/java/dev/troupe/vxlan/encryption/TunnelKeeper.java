@@ -1,5 +1,6 @@
 package dev.troupe.vxlan.encryption;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.vxlan.encryption.plan.EncryptionRules;
@@ -112,17 +113,19 @@ public final class TunnelKeeper {
         return new Outcome("", Report.OFF);
     }
 
-    /** A second address that the host has lost must not take the overlay with it. */
+    /** Only the overlay's way into the tunnel is vital: a second address that the host has lost must not end it. */
     private void route(Tunnel own, Mesh mesh) throws IOException {
-        List<IpFamily> families = RoutePlan.families(own);
-        for (IpFamily family : families) {
-            try {
-                kernel.route(family, RoutePlan.diff(own, family, mesh, kernel.routes(family)));
-            } catch (IOException e) {
-                if (family == families.getFirst()) {
-                    throw e;
+        for (IpAddress source : own.addresses()) {
+            IpFamily family = IpFamily.of(source);
+            for (RoutePlan table : RoutePlan.values()) {
+                try {
+                    kernel.route(family, table.diff(own, source, mesh, kernel.routes(table, family)));
+                } catch (IOException e) {
+                    if (table == RoutePlan.TUNNEL && source.equals(own.addresses().getFirst())) {
+                        throw e;
+                    }
+                    FAILURES.warn("update the routing table", table.table() + " for " + family.apiName(), e);
                 }
-                FAILURES.warn("route through the tunnel", family.apiName(), e);
             }
         }
     }

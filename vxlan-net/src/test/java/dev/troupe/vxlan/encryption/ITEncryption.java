@@ -145,14 +145,18 @@ class ITEncryption {
         assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT))
                 .isTrue();
         assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1450");
-        assertThat(TestNode.sh(first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip link"))
-                .doesNotContain("troupe_encryption", RoutePlan.TABLE, first.device);
+        assertThat(TestNode.sh(first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip route show table all; ip link"))
+                .doesNotContain("troupe_encryption", "lookup 5182", "table 5182", first.device);
         assertThat(first.folder.resolve("keys")).doesNotExist();
     }
 
     private void survivesTheJvmAndFailsClosed(TestNode first, TestNode second) throws Exception {
         first.restart().encrypt(first.tunnel(1370), null, "");
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isTrue();
+
+        TestNode.sh(first.namespace, "nft flush ruleset");
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
+        assertThat(sends(first.podNamespace, second.namespace, second.address)).isFalse();
 
         // As after a reboot.
         new LinuxTunnel(List.of("ip", "netns", "exec", first.namespace), first.device, first.folder, List.of())
@@ -166,6 +170,31 @@ class ITEncryption {
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
         keeper.encrypt(first.tunnel(1370), null, "");
         awaitTalk(first.podNamespace, second.podNamespace, second.pod);
+    }
+
+    @Test
+    void openConnectionsSurviveTheSwitchOverIpv6() throws Exception {
+        TestNode first = node(1, NodeSite.MAIN);
+        TestNode second = node(1, NodeSite.MAIN);
+        nodes.forEach(TestNode::preferIpv6);
+        nodes.forEach(node -> node.overlay(nodes));
+        try (Conversation pods = Conversation.open(first.podNamespace, second.podNamespace, second.pod, PORT + 1);
+                Conversation hosts = Conversation.open(first.namespace, second.namespace, second.address, PORT + 1)) {
+            lookAll();
+            lookAll();
+            // As the overlay's actor does.
+            nodes.forEach(node -> TestNode.sh(node.namespace, "ip link set troupe.vxlan mtu 1350"));
+            startCapture();
+            awaitTalk(first.podNamespace, second.podNamespace, second.pod);
+            assertThat(pods.echoes(MARKER.repeat(500))).isTrue();
+            assertThat(hosts.echoes(MARKER.repeat(500))).isTrue();
+        }
+        assertThat(TestNode.sh(first.namespace, "wg show " + first.device + " endpoints")).contains(second.addressV6);
+        TestNode.sh(first.namespace, "nft flush ruleset");
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
+        first.encrypt(members(), "");
+        assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isTrue();
+        assertThat(capturedMarker(first, second)).isFalse();
     }
 
     @Test
@@ -293,21 +322,8 @@ class ITEncryption {
 
     /** Whether a text gets there and back over TCP. */
     private static boolean talks(String from, String to, String address, int port, String text) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        InetSocketAddress target = new InetSocketAddress(address, port);
-        try (ServerSocketChannel server =
-                        in(to, () -> ServerSocketChannel.open().bind(target));
-                SocketChannel channel = in(from, SocketChannel::open)) {
-            Socket client = channel.socket();
-            client.connect(target, 6 * WAIT_MILLIS);
-            server.socket().setSoTimeout(6 * WAIT_MILLIS);
-            try (Socket accepted = server.socket().accept()) {
-                client.setSoTimeout(6 * WAIT_MILLIS);
-                accepted.setSoTimeout(6 * WAIT_MILLIS);
-                client.getOutputStream().write(bytes);
-                accepted.getOutputStream().write(accepted.getInputStream().readNBytes(bytes.length));
-                return Arrays.equals(client.getInputStream().readNBytes(bytes.length), bytes);
-            }
+        try (Conversation conversation = Conversation.open(from, to, address, port)) {
+            return conversation.echoes(text);
         } catch (SocketTimeoutException lost) {
             return false;
         }
@@ -317,24 +333,14 @@ class ITEncryption {
     private static boolean sends(String from, String to, String address) throws IOException {
         byte[] bytes = MARKER.repeat(200).getBytes(StandardCharsets.UTF_8);
         InetSocketAddress target = new InetSocketAddress(address, PORT);
-        try (DatagramChannel receiver = in(to, () -> DatagramChannel.open().bind(target));
-                DatagramChannel sender = in(from, DatagramChannel::open)) {
+        try (DatagramChannel receiver = Conversation.in(to, () -> DatagramChannel.open().bind(target));
+                DatagramChannel sender = Conversation.in(from, DatagramChannel::open)) {
             sender.send(ByteBuffer.wrap(bytes), target);
             receiver.socket().setSoTimeout(WAIT_MILLIS);
             receiver.socket().receive(new DatagramPacket(bytes, bytes.length));
             return true;
         } catch (SocketTimeoutException | SocketException lost) {
             return false;
-        }
-    }
-
-    private static <T> T in(String namespace, Callable<T> opening) throws IOException {
-        FutureTask<T> task = new FutureTask<>(opening);
-        new InNamespace(namespace).execute(task);
-        try {
-            return task.get();
-        } catch (ExecutionException | InterruptedException e) {
-            throw new IOException(e);
         }
     }
 }

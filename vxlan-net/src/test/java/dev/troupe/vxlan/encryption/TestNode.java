@@ -38,6 +38,7 @@ final class TestNode {
     private final NodeSite site;
     private TunnelKeeper keeper;
     private String key = "";
+    private boolean overIpv6;
 
     /** @param network the third byte of its address, and the third group of that of IPv6 */
     TestNode(int number, int network, NodeSite site, Path folder) {
@@ -80,6 +81,15 @@ final class TestNode {
         sh("", "ip netns delete " + namespace + "; ip netns delete " + podNamespace);
     }
 
+    /** Makes its IPv6 address the primary one, for both VXLAN and WireGuard. */
+    void preferIpv6() {
+        overIpv6 = true;
+    }
+
+    private List<String> addresses() {
+        return overIpv6 ? List.of(addressV6, address) : List.of(address, addressV6);
+    }
+
     private Path namespaces() {
         return folder.resolve("netns");
     }
@@ -107,8 +117,9 @@ final class TestNode {
                 "node-" + number,
                 device,
                 51_820,
+"eth0",
                 1500,
-                List.of(IpAddress.parse(address), IpAddress.parse(addressV6)),
+                List.of(IpAddress.parse(addresses().getFirst())),
                 site,
                 Set.of(CLEAR_PORT),
                 new Tunnel.Pods(
@@ -126,8 +137,7 @@ final class TestNode {
         return new Member(
                 "node-" + number,
                 "",
-                number == 1,
-                List.of(address, addressV6),
+                number == 1, addresses(),
                 key,
                 site.name(),
                 site.externalEndpoint());
@@ -135,7 +145,7 @@ final class TestNode {
 
     /** Looks once, and publishes its key. */
     Report encrypt(List<Member> members, String retiredKey) throws IOException {
-        TunnelKeeper.Outcome outcome = keeper.encrypt(tunnel(1370), members, retiredKey);
+        TunnelKeeper.Outcome outcome = keeper.encrypt(tunnel(overIpv6 ? 1350 : 1370), members, retiredKey);
         key = outcome.key();
         return outcome.report();
     }
@@ -164,14 +174,14 @@ final class TestNode {
         StringBuilder script = new StringBuilder("""
                 ip link add %1$s address 02:74:00:00:00:0%2$d type vxlan id 77 local %3$s dev eth0 dstport 4789 nolearning
                 ip addr add 10.98.%2$d.0/32 dev %1$s; ip link set %1$s up
-                """.formatted(OVERLAY, number, address));
+                """.formatted(OVERLAY, number, addresses().getFirst()));
         nodes.stream()
                 .filter(other -> !other.equals(this))
                 .forEach(other -> script.append("""
                 ip neigh add 10.98.%2$d.0 lladdr 02:74:00:00:00:0%2$d dev %1$s nud permanent
                 bridge fdb add 02:74:00:00:00:0%2$d dev %1$s dst %3$s self permanent
                 ip route add 10.98.%2$d.0/24 via 10.98.%2$d.0 dev %1$s onlink
-                """.formatted(OVERLAY, other.number, other.address)));
+                """.formatted(OVERLAY, other.number, other.addresses().getFirst())));
         sh(namespace, script.toString());
     }
 

@@ -176,15 +176,15 @@ public final class LinuxTunnel implements TunnelKernel {
     }
 
     @Override
-    public RoutePlan.State routes(IpFamily family) throws IOException {
+    public RoutePlan.State routes(RoutePlan table, IpFamily family) throws IOException {
         Set<Integer> rules = new HashSet<>();
-        for (JsonNode rule : commands.list(option(family), "rule", "show", "table", RoutePlan.TABLE)) {
+        for (JsonNode rule : commands.list(option(family), "rule", "show", "table", table.table())) {
             if (rule.has("priority")) {
                 rules.add(rule.path("priority").asInt());
             }
         }
         Map<IpAddress, String> routes = new HashMap<>();
-        for (JsonNode route : commands.list(option(family), "route", "show", "table", RoutePlan.TABLE)) {
+        for (JsonNode route : commands.list(option(family), "route", "show", "table", table.table())) {
             String source = IpAddress.read(Json.text(route, "prefsrc"))
                     .map(IpAddress::toString)
                     .orElse("");
@@ -219,7 +219,9 @@ public final class LinuxTunnel implements TunnelKernel {
         }
         for (IpFamily family : IpFamily.values()) {
             if (family == IpFamily.V4 || Files.exists(Path.of("/proc/sys/net/ipv6"))) {
-                route(family, RoutePlan.remove(routes(family)));
+                for (RoutePlan table : RoutePlan.values()) {
+route(family, table.remove(routes(table, family)));
+}
             }
         }
     }

@@ -20,7 +20,8 @@ public final class EncryptionRules {
 
     /**
      * The chains follow the translation of destinations, and precede masquerading, which would find no address on the
-     * device. A reply from a clear port takes the way of its request. The VNI follows 12 bytes of headers.
+     * device. A reply from a clear port takes the way of its request. VXLAN chooses its source port by a hash, which
+     * may be WireGuard's; its VNI follows 12 bytes of headers. WireGuard's own packets must not loop through its device.
      */
     private static final String CHAINS = """
               chain steer {
@@ -39,6 +40,8 @@ public final class EncryptionRules {
               }
               chain sent {
                 type route hook output priority 0; policy accept;
+                udp dport VXLAN @th,96,24 VNI goto steer
+                udp sport PORT oifname "DEVICE" counter drop
                 udp sport PORT accept
                 icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert, nd-router-advert, nd-redirect } accept
                 ct status dnat goto steer

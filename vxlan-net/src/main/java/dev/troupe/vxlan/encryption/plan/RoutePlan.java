@@ -1,64 +1,83 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import dev.troupe.api.IpAddress;
-import dev.troupe.api.IpFamily;
 import java.util.ArrayList;
+import dev.troupe.api.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.stream.Stream;
 import java.util.TreeMap;
 
-/** The routes into the tunnel, for one family. They have a table of their own, so the host's routes stay as they are. */
-public final class RoutePlan {
-    /** The number of the routing table. */
-    public static final String TABLE = "51821";
-
-    /** The rule for marked packets precedes the main table. The other follows it, for nodes to which it has no route. */
-    private static final SortedMap<Integer, String> RULES =
-            new TreeMap<>(Map.of(81, " fwmark " + Tunnel.MARK + "/" + Tunnel.MARK, 32_781, ""));
-
-    private RoutePlan() {}
+/** A routing table with a route for each other node, and the rules that lead to it. The host's routes stay as they are. */
+public enum RoutePlan {
+    /** Into the tunnel. Its last rule follows the main table, for nodes to which that has no route. */
+    TUNNEL("51821"),
 
     /**
-     * What the kernel has.
+     * Where VXLAN ends if nftables has not marked it, as after {@code nft flush ruleset}: at a gateway that does not exist.
+     * A VXLAN device is bound to its underlay, and ignores routes over other devices and those that refuse.
+     */
+    DEAD_END("51822");
+
+    private final String table;
+
+    RoutePlan(String table) {
+        this.table = table;
+    }
+
+    /**
+     * What the kernel has, for one family.
      *
      * @param rules the priorities of the rules that lead to the table
      * @param routes the destinations in the table, each with its source
      */
     public record State(Set<Integer> rules, Map<IpAddress, String> routes) {}
 
-    /** The families that the tunnel carries. */
-    public static List<IpFamily> families(Tunnel own) {
-        return own.addresses().stream().map(IpFamily::of).toList();
+    /** The number of the routing table. */
+    public String table() {
+        return table;
     }
 
-    /** The lines for {@code ip -batch}. */
-    public static List<String> diff(Tunnel own, IpFamily family, Mesh mesh, State state) {
-        IpAddress source = own.address(family).orElseThrow();
+    /** The lines for {@code ip -batch}, for the family of one of the node's own addresses. */
+    public List<String> diff(Tunnel own, IpAddress source, Mesh mesh, State state) {
         List<String> lines = new ArrayList<>();
         mesh.addresses().stream()
-                .filter(address -> IpFamily.of(address) == family)
+                .filter(address -> address.isV4() == source.isV4())
                 .filter(address -> !source.toString().equals(state.routes().get(address)))
-                .forEach(address -> lines.add(
-                        "route replace %s dev %s src %s table %s".formatted(address, own.device(), source, TABLE)));
+                .forEach(address ->
+                        lines.add("route replace %s %s src %s table %s".formatted(address, way(own, source), source, table)));
         state.routes().keySet().stream()
                 .filter(address -> !mesh.addresses().contains(address))
                 .sorted()
-                .forEach(address -> lines.add("route del " + address + " table " + TABLE));
-        RULES.forEach((priority, selector) -> {
+                .forEach(address -> lines.add("route del " + address + " table " + table));
+        new TreeMap<>(rules(own)).forEach((priority, selector) -> {
             if (!state.rules().contains(priority)) {
-                lines.add("rule add pref " + priority + selector + " lookup " + TABLE);
+                lines.add("rule add pref " + priority + " " + selector + " lookup " + table);
             }
         });
         return lines;
     }
 
-    /** The lines that delete the rules. The routes go with the device. */
-    public static List<String> remove(State state) {
-        return state.rules().stream()
-                .sorted()
-                .map(priority -> "rule del pref " + priority + " lookup " + TABLE)
+    private String way(Tunnel own, IpAddress source) {
+        return switch (this) {
+            case TUNNEL -> "dev " + own.device();
+            case DEAD_END -> (source.isV4() ? "via 169.254.51.83 onlink" : "via fe80::5183") + " dev " + own.underlay();
+        };
+    }
+
+    private Map<Integer, String> rules(Tunnel own) {
+        return switch (this) {
+            case TUNNEL ->
+                Map.of(81, "fwmark " + Tunnel.MARK + "/" + Tunnel.MARK, 82, "iif " + own.pods().bridge(), 32_781, "from all");
+            case DEAD_END -> Map.of(83, "iif lo ipproto 17 dport " + own.pods().vxlanPort());
+        };
+    }
+
+    /** The lines that delete the rules and the routes. */
+    public List<String> remove(State state) {
+        return Stream.concat(
+                        state.rules().stream().sorted().map(priority -> "rule del pref " + priority + " lookup " + table),
+                        state.routes().keySet().stream().sorted().map(address -> "route del " + address + " table " + table))
                 .toList();
     }
 }

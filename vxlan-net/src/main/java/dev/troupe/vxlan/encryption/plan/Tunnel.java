@@ -1,5 +1,6 @@
 package dev.troupe.vxlan.encryption.plan;
 
+import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
@@ -16,14 +17,16 @@ import java.util.Set;
  * @param node its name
  * @param device the name of the WireGuard device, unique on the machine because wireguard-go names a socket after it
  * @param udpPort on which all nodes receive
- * @param underlayMtuBytes of the device that leads to other nodes
- * @param addresses the node's own, at most one of each family
+ * @param underlay the device that leads to other nodes
+ * @param underlayMtuBytes its largest packet
+ * @param addresses the node's own, at most one of each family; VXLAN uses the first
  * @param clearPorts TCP ports that nodes must reach without the tunnel, because it depends on them
  */
 public record Tunnel(
         String node,
         String device,
         int udpPort,
+        String underlay,
         int underlayMtuBytes,
         List<IpAddress> addresses,
         NodeSite site,
@@ -68,7 +71,7 @@ public record Tunnel(
     }
 
     /**
-     * The MTU of pods inside of the tunnel. If that is less than their family needs, frames are sent in fragments.
+     * The MTU of pods inside of the tunnel. It is never less than their families need.
      *
      * @param clearMtuBytes their MTU without it
      */
@@ -90,12 +93,16 @@ public record Tunnel(
                 .flatMap(member -> member.tunnelAddresses().stream())
                 .filter(address -> address(IpFamily.of(address)).isEmpty())
                 .forEach(all::add);
-        return new Tunnel(node, device, udpPort, underlayMtuBytes, all, site, clearPorts, pods);
+        return new Tunnel(node, device, udpPort, underlay, underlayMtuBytes, all, site, clearPorts, pods);
     }
 
-    /** The largest packet inside. With less than IPv6 needs, the kernel would take this family off the device. */
+    /**
+     * The largest packet inside. It is never less than IPv6 or a pod's frame needs; on a narrow underlay WireGuard's own
+     * packets are then sent in fragments.
+     */
     public int mtuBytes() {
-        int fitting = underlayMtuBytes - OVERHEAD_BYTES;
+        int frame = pods.mtuBytes() + PodNetwork.vxlanBytes(IpFamily.of(addresses.getFirst()));
+        int fitting = Math.max(underlayMtuBytes - OVERHEAD_BYTES, frame);
         return address(IpFamily.V6).isPresent() ? Math.max(fitting, MIN_IPV6_MTU_BYTES) : fitting;
     }
 

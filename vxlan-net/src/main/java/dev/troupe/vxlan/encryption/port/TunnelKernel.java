@@ -34,7 +34,7 @@ public interface TunnelKernel {
     /** Changes peers; each step has the arguments of {@code wg set} for one. */
     void change(List<List<String>> steps) throws IOException;
 
-    RoutePlan.State routes(IpFamily family) throws IOException;
+    RoutePlan.State routes(RoutePlan table, IpFamily family) throws IOException;
 
     /** Executes lines of {@code ip -batch}. */
     void route(IpFamily family, List<String> lines) throws IOException;
