@@ -155,7 +155,7 @@ public final class EncryptionWiring {
                 node.name(),
                 Tunnel.deviceOf(node.networkName()),
                 settings.udpPort(),
-vtep.underlay(),
+                vtep.underlay(),
                 vtep.mtuBytes() + PodNetwork.vxlanBytes(vtep.underlayFamily()),
                 List.of(IpAddress.parse(node.address())),
                 settings.site(),

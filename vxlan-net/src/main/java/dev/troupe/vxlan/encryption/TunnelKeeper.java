@@ -96,7 +96,7 @@ public final class TunnelKeeper {
         Map<String, String> learned = PeerPlan.learned(mesh, state, known().learned());
         kernel.change(PeerPlan.diff(mesh, state, learned, clock.instant()));
         remember(new TunnelStore.Known(all, learned));
-        resizePods(own);
+        adaptPods(own, true);
         return new Outcome(
                 keys.newest(), Report.of(kernel.implementation(), mesh, PeerPlan.silent(mesh, state, clock.instant())));
     }
@@ -109,7 +109,7 @@ public final class TunnelKeeper {
             known = null;
             LOG.info("packets to other nodes are no longer encrypted");
         }
-        resizePods(own);
+        adaptPods(own, false);
         return new Outcome("", Report.OFF);
     }
 
@@ -121,7 +121,8 @@ public final class TunnelKeeper {
                 try {
                     kernel.route(family, table.diff(own, source, mesh, kernel.routes(table, family)));
                 } catch (IOException e) {
-                    if (table == RoutePlan.TUNNEL && source.equals(own.addresses().getFirst())) {
+                    if (table == RoutePlan.TUNNEL
+                            && source.equals(own.addresses().getFirst())) {
                         throw e;
                     }
                     FAILURES.warn("update the routing table", table.table() + " for " + family.apiName(), e);
@@ -136,11 +137,16 @@ public final class TunnelKeeper {
     }
 
     /** A pod that is just ending must not make the tunnel seem broken. */
-    private void resizePods(Tunnel own) {
+    private void adaptPods(Tunnel own, boolean encrypted) {
         try {
             kernel.resizePods(own.pods());
         } catch (IOException e) {
             FAILURES.warn("set the MTU of", "running pods", e);
+        }
+        try {
+            kernel.mergeSegments(own.pods().overlay(), encrypted);
+        } catch (IOException e) {
+            FAILURES.warn("tune", own.pods().overlay(), e);
         }
     }
 

@@ -1,15 +1,15 @@
 package dev.troupe.vxlan.encryption;
 
+import dev.troupe.testkit.InNamespace;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.io.IOException;
-import dev.troupe.testkit.InNamespace;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.net.Socket;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.FutureTask;
 
 /** Both ends of a TCP connection between two network namespaces. */
@@ -19,7 +19,8 @@ record Conversation(Socket client, Socket server) implements AutoCloseable {
     static Conversation open(String from, String to, String address, int port) throws IOException {
         InetSocketAddress target = new InetSocketAddress(address, port);
         Socket client = in(from, SocketChannel::open).socket();
-        try (ServerSocketChannel listener = in(to, () -> ServerSocketChannel.open().bind(target))) {
+        try (ServerSocketChannel listener =
+                in(to, () -> ServerSocketChannel.open().bind(target))) {
             client.connect(target, WAIT_MILLIS);
             listener.socket().setSoTimeout(WAIT_MILLIS);
             return new Conversation(client, listener.socket().accept());

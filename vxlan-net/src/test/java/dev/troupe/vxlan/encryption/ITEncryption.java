@@ -9,20 +9,15 @@ import dev.troupe.host.process.ProcessExit;
 import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.network.NodeSite;
 import dev.troupe.testkit.InMemoryCluster;
-import dev.troupe.testkit.InNamespace;
 import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
 import dev.troupe.vxlan.encryption.plan.Member;
-import dev.troupe.vxlan.encryption.plan.RoutePlan;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,14 +25,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -126,6 +118,8 @@ class ITEncryption {
         lookAll();
         awaitTalk(first.podNamespace, second.podNamespace, second.pod);
         assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1370");
+        assertThat(TestNode.sh(first.namespace, "cat /sys/class/net/troupe.vxlan/gro_flush_timeout"))
+                .contains("100000");
         assertThat(talks(first.podNamespace, second.namespace, second.address, PORT))
                 .isTrue();
         assertThat(talks(first.podNamespace, second.namespace, second.address, TestNode.CLEAR_PORT))
@@ -145,7 +139,8 @@ class ITEncryption {
         assertThat(talks(first.podNamespace, second.podNamespace, second.pod, PORT))
                 .isTrue();
         assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1450");
-        assertThat(TestNode.sh(first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip route show table all; ip link"))
+        assertThat(TestNode.sh(
+                        first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip route show table all; ip link"))
                 .doesNotContain("troupe_encryption", "lookup 5182", "table 5182", first.device);
         assertThat(first.folder.resolve("keys")).doesNotExist();
     }
@@ -189,7 +184,8 @@ class ITEncryption {
             assertThat(pods.echoes(MARKER.repeat(500))).isTrue();
             assertThat(hosts.echoes(MARKER.repeat(500))).isTrue();
         }
-        assertThat(TestNode.sh(first.namespace, "wg show " + first.device + " endpoints")).contains(second.addressV6);
+        assertThat(TestNode.sh(first.namespace, "wg show " + first.device + " endpoints"))
+                .contains(second.addressV6);
         TestNode.sh(first.namespace, "nft flush ruleset");
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
         first.encrypt(members(), "");
@@ -333,7 +329,8 @@ class ITEncryption {
     private static boolean sends(String from, String to, String address) throws IOException {
         byte[] bytes = MARKER.repeat(200).getBytes(StandardCharsets.UTF_8);
         InetSocketAddress target = new InetSocketAddress(address, PORT);
-        try (DatagramChannel receiver = Conversation.in(to, () -> DatagramChannel.open().bind(target));
+        try (DatagramChannel receiver =
+                        Conversation.in(to, () -> DatagramChannel.open().bind(target));
                 DatagramChannel sender = Conversation.in(from, DatagramChannel::open)) {
             sender.send(ByteBuffer.wrap(bytes), target);
             receiver.socket().setSoTimeout(WAIT_MILLIS);

@@ -117,7 +117,7 @@ final class TestNode {
                 "node-" + number,
                 device,
                 51_820,
-"eth0",
+                "eth0",
                 1500,
                 List.of(IpAddress.parse(addresses().getFirst())),
                 site,
@@ -134,13 +134,7 @@ final class TestNode {
 
     /** The first node is the control node. */
     Member member() {
-        return new Member(
-                "node-" + number,
-                "",
-                number == 1, addresses(),
-                key,
-                site.name(),
-                site.externalEndpoint());
+        return new Member("node-" + number, "", number == 1, addresses(), key, site.name(), site.externalEndpoint());
     }
 
     /** Looks once, and publishes its key. */
@@ -171,13 +165,15 @@ final class TestNode {
 
     /** Makes an overlay to these nodes, which knows nothing about the tunnel. */
     void overlay(List<TestNode> nodes) {
-        StringBuilder script = new StringBuilder("""
+        StringBuilder script =
+                new StringBuilder("""
                 ip link add %1$s address 02:74:00:00:00:0%2$d type vxlan id 77 local %3$s dev eth0 dstport 4789 nolearning
                 ip addr add 10.98.%2$d.0/32 dev %1$s; ip link set %1$s up
                 """.formatted(OVERLAY, number, addresses().getFirst()));
         nodes.stream()
                 .filter(other -> !other.equals(this))
-                .forEach(other -> script.append("""
+                .forEach(other -> script.append(
+                        """
                 ip neigh add 10.98.%2$d.0 lladdr 02:74:00:00:00:0%2$d dev %1$s nud permanent
                 bridge fdb add 02:74:00:00:00:0%2$d dev %1$s dst %3$s self permanent
                 ip route add 10.98.%2$d.0/24 via 10.98.%2$d.0 dev %1$s onlink

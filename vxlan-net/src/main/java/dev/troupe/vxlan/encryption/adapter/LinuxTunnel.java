@@ -42,6 +42,16 @@ public final class LinuxTunnel implements TunnelKernel {
     /** Cuts off the private key. */
     private static final String DUMP = "wg show \"$0\" dump | sed '1s/^[^\t]*\t//'";
 
+    /**
+     * Packets leave the tunnel one by one, too slowly for the kernel to merge them unasked. Each would pass the pods' rules
+     * by itself and cause acknowledgements. A segment that is short or ends a write does not wait.
+     */
+    private static final int MERGE_NANOS = 100_000;
+
+    /** The node's {@code /sys} may show another network namespace, as in a local cluster. */
+    private static final String MERGE =
+            "mount -t sysfs sysfs /sys/class && echo \"$1\" > \"/sys/class/class/net/$0/gro_flush_timeout\"";
+
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
     private static final int PEERS_AT_ONCE = 200;
 
@@ -51,6 +61,7 @@ public final class LinuxTunnel implements TunnelKernel {
     private final Nftables nftables;
     private final PodLinks podLinks;
     private String kind = KERNEL;
+    private String merging = "";
     private String guardScript = "";
     private String guardListing = "";
 
@@ -210,6 +221,17 @@ public final class LinuxTunnel implements TunnelKernel {
     }
 
     @Override
+    public void mergeSegments(String overlay, boolean wait) throws IOException {
+        JsonNode link = commands.list("link", "show", "dev", overlay).path(0);
+        String nanos = Integer.toString(wait ? MERGE_NANOS : 0);
+        String wanted = link.path("ifindex").asInt() + " " + nanos;
+        if (!link.isMissingNode() && !wanted.equals(merging)) {
+            merging = wanted;
+            commands.run("", "unshare", "--mount", "sh", "-c", MERGE, overlay, nanos);
+        }
+    }
+
+    @Override
     public void remove() throws IOException {
         guardScript = "";
         nftables.apply(EncryptionRules.remove());
@@ -220,8 +242,8 @@ public final class LinuxTunnel implements TunnelKernel {
         for (IpFamily family : IpFamily.values()) {
             if (family == IpFamily.V4 || Files.exists(Path.of("/proc/sys/net/ipv6"))) {
                 for (RoutePlan table : RoutePlan.values()) {
-route(family, table.remove(routes(table, family)));
-}
+                    route(family, table.remove(routes(table, family)));
+                }
             }
         }
     }

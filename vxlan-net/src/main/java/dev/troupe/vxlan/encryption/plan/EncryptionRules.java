@@ -28,6 +28,14 @@ public final class EncryptionRules {
                 ip daddr @nodes4 meta mark set meta mark or MARK
                 ip6 daddr @nodes6 meta mark set meta mark or MARK
               }
+              chain untracked_in {
+                type filter hook prerouting priority -300; policy accept;
+                iifname "DEVICE" udp dport VXLAN @th,96,24 VNI notrack
+              }
+              chain untracked_out {
+                type filter hook output priority -300; policy accept;
+                udp dport VXLAN @th,96,24 VNI notrack
+              }
               chain arriving {
                 type filter hook prerouting priority 0; policy accept;
                 iifname "DEVICE" ct mark set ct mark or MARK

@@ -1,12 +1,12 @@
 package dev.troupe.vxlan.encryption.plan;
 
-import java.util.ArrayList;
 import dev.troupe.api.IpAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A routing table with a route for each other node, and the rules that lead to it. The host's routes stay as they are. */
 public enum RoutePlan {
@@ -44,8 +44,8 @@ public enum RoutePlan {
         mesh.addresses().stream()
                 .filter(address -> address.isV4() == source.isV4())
                 .filter(address -> !source.toString().equals(state.routes().get(address)))
-                .forEach(address ->
-                        lines.add("route replace %s %s src %s table %s".formatted(address, way(own, source), source, table)));
+                .forEach(address -> lines.add(
+                        "route replace %s %s src %s table %s".formatted(address, way(own, source), source, table)));
         state.routes().keySet().stream()
                 .filter(address -> !mesh.addresses().contains(address))
                 .sorted()
@@ -68,7 +68,13 @@ public enum RoutePlan {
     private Map<Integer, String> rules(Tunnel own) {
         return switch (this) {
             case TUNNEL ->
-                Map.of(81, "fwmark " + Tunnel.MARK + "/" + Tunnel.MARK, 82, "iif " + own.pods().bridge(), 32_781, "from all");
+                Map.of(
+                        81,
+                        "fwmark " + Tunnel.MARK + "/" + Tunnel.MARK,
+                        82,
+                        "iif " + own.pods().bridge(),
+                        32_781,
+                        "from all");
             case DEAD_END -> Map.of(83, "iif lo ipproto 17 dport " + own.pods().vxlanPort());
         };
     }
@@ -76,8 +82,12 @@ public enum RoutePlan {
     /** The lines that delete the rules and the routes. */
     public List<String> remove(State state) {
         return Stream.concat(
-                        state.rules().stream().sorted().map(priority -> "rule del pref " + priority + " lookup " + table),
-                        state.routes().keySet().stream().sorted().map(address -> "route del " + address + " table " + table))
+                        state.rules().stream()
+                                .sorted()
+                                .map(priority -> "rule del pref " + priority + " lookup " + table),
+                        state.routes().keySet().stream()
+                                .sorted()
+                                .map(address -> "route del " + address + " table " + table))
                 .toList();
     }
 }

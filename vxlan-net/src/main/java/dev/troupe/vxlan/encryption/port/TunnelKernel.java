@@ -42,6 +42,9 @@ public interface TunnelKernel {
     /** Gives the bridge and both ends of each pod's link to it the pods' MTU. */
     void resizePods(Tunnel.Pods pods) throws IOException;
 
+    /** Whether the overlay's device, if it exists, waits briefly for further segments of a TCP stream, to merge them. */
+    void mergeSegments(String overlay, boolean wait) throws IOException;
+
     /** Removes the table, the routes, the device and its process, as far as they exist. */
     void remove() throws IOException;
 }

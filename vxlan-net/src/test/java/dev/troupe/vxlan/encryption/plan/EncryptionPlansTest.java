@@ -29,7 +29,7 @@ class EncryptionPlansTest {
                 "own",
                 "troupe.wg",
                 51_820,
-"eth0",
+                "eth0",
                 1500,
                 List.of(IpAddress.parse("192.0.2.100")),
                 site,
