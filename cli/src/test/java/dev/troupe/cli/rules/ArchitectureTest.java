@@ -98,6 +98,7 @@ class ArchitectureTest {
             "LocalDisk",
             "OciRuntimeChoice",
             "PlainJars",
+            "PluginLinks",
             "PodFolders",
             "ReadyFile",
             "Spool",
