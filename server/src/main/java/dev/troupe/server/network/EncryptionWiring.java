@@ -15,7 +15,7 @@ import dev.troupe.vxlan.encryption.TunnelKeeper;
 import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
 import dev.troupe.vxlan.encryption.adapter.TunnelFiles;
 import dev.troupe.vxlan.encryption.adapter.WireGuardPrograms;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
@@ -92,14 +92,14 @@ public final class EncryptionWiring {
      * @param run its runtime folder
      */
     public static void endProcess(String network, Path run) throws IOException {
-        new LinuxTunnel(List.of(), Tunnel.deviceOf(network), run, List.of()).endProcess();
+        new LinuxTunnel(List.of(), TunnelEnd.deviceOf(network), run, List.of()).endProcess();
     }
 
     private static LinuxTunnel kernel(NodeConfig node) {
         Path ofOwnRuntime = node.data().resolve("containerd/state/io.containerd.grpc.v1.cri/netns");
         return new LinuxTunnel(
                 List.of(),
-                Tunnel.deviceOf(node.networkName()),
+                TunnelEnd.deviceOf(node.networkName()),
                 node.run(),
                 List.of(ofOwnRuntime, Path.of("/run/netns")));
     }
@@ -151,16 +151,16 @@ public final class EncryptionWiring {
         List<IpNetwork> ranges = Stream.of(network.pods(), network.services())
                 .flatMap(some -> some.networks().stream())
                 .toList();
-        Tunnel tunnel = new Tunnel(
+        TunnelEnd tunnel = new TunnelEnd(
                 node.name(),
-                Tunnel.deviceOf(node.networkName()),
+                TunnelEnd.deviceOf(node.networkName()),
                 settings.udpPort(),
                 vtep.underlay(),
                 vtep.mtuBytes() + PodNetwork.vxlanBytes(vtep.underlayFamily()),
                 List.of(IpAddress.parse(node.address())),
                 settings.site(),
                 clearPorts,
-                new Tunnel.Pods(
+                new TunnelEnd.Pods(
                         overlay.bridge(),
                         vtep.device(),
                         vtep.vni(),

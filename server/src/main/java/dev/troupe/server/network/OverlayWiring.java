@@ -19,7 +19,7 @@ import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import dev.troupe.vxlan.adapter.MachineNetwork;
 import dev.troupe.vxlan.adapter.NetlinkMonitor;
 import dev.troupe.vxlan.adapter.VtepFactory;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import dev.troupe.vxlan.plan.Peer;
 import dev.troupe.vxlan.plan.PeerClaim;
 import dev.troupe.vxlan.plan.PodNetwork;
@@ -61,7 +61,7 @@ public record OverlayWiring(
         ClusterNetwork cluster = families.cluster().current();
         return cluster.encryption() == ClusterNetwork.Encryption.NONE
                 ? network.mtuBytes()
-                : Tunnel.podMtuBytes(network.mtuBytes(), cluster.families());
+                : TunnelEnd.podMtuBytes(network.mtuBytes(), cluster.families());
     }
 
     /** The primary range of all nodes' pods. */

@@ -18,8 +18,8 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.vxlan.encryption.plan.Member;
-import dev.troupe.vxlan.encryption.plan.Report;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
+import dev.troupe.vxlan.encryption.plan.TunnelReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -81,7 +81,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
             @Nullable Throwable failure) implements Command {}
 
     /** This node's end of the tunnels, and whether the cluster uses them. */
-    public record Wanted(Tunnel tunnel, boolean on) {}
+    public record Wanted(TunnelEnd tunnel, boolean on) {}
 
     /**
      * The dependencies of the actor.
@@ -185,7 +185,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         if (outcome == null) {
             Throwable failure = Objects.requireNonNull(looked.failure());
             FAILURES.warn("update", "the tunnel to other nodes", failure);
-            report(Report.failed(Failures.text(failure)));
+            report(TunnelReport.failed(Failures.text(failure)));
             // Not at once: a wireguard-go that cannot start would be started in a loop.
             if (again) {
                 timers.startSingleTimer("settled", new Look(), SETTLING);
@@ -193,7 +193,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         } else {
             boolean said = publish(outcome.key());
             said &= report(outcome.report());
-            if (said && outcome.report().equals(Report.OFF) && ++clearLooks >= LOOKS_AFTER_THE_END) {
+            if (said && outcome.report().equals(TunnelReport.OFF) && ++clearLooks >= LOOKS_AFTER_THE_END) {
                 timers.cancel("poll");
             }
             if (again) {
@@ -227,7 +227,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     }
 
     /** Returns whether the Node has this condition already. */
-    private boolean report(Report report) {
+    private boolean report(TunnelReport report) {
         Optional<ObjectNode> patch = self == null
                 ? Optional.empty()
                 : report.patch(self, parts.clock().instant());

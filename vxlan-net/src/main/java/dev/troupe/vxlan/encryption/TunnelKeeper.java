@@ -8,9 +8,9 @@ import dev.troupe.vxlan.encryption.plan.KeyStep;
 import dev.troupe.vxlan.encryption.plan.Member;
 import dev.troupe.vxlan.encryption.plan.Mesh;
 import dev.troupe.vxlan.encryption.plan.PeerPlan;
-import dev.troupe.vxlan.encryption.plan.Report;
 import dev.troupe.vxlan.encryption.plan.RoutePlan;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
+import dev.troupe.vxlan.encryption.plan.TunnelReport;
 import dev.troupe.vxlan.encryption.plan.WireGuardState;
 import dev.troupe.vxlan.encryption.port.TunnelKernel;
 import dev.troupe.vxlan.encryption.port.TunnelStore;
@@ -39,7 +39,7 @@ public final class TunnelKeeper {
      *
      * @param key the public key; empty for none
      */
-    public record Outcome(String key, Report report) {}
+    public record Outcome(String key, TunnelReport report) {}
 
     /** @param keyLifetime zero for no end */
     public TunnelKeeper(TunnelKernel kernel, TunnelStore store, Duration keyLifetime, InstantSource clock) {
@@ -59,9 +59,9 @@ public final class TunnelKeeper {
     }
 
     /** Stops clear packets to the nodes that were known last. It needs neither WireGuard nor the control plane. */
-    public synchronized void guard(Tunnel configured) throws IOException {
+    public synchronized void guard(TunnelEnd configured) throws IOException {
         TunnelStore.Known last = known();
-        Tunnel own = configured.among(last.members());
+        TunnelEnd own = configured.among(last.members());
         remember(last);
         kernel.guard(EncryptionRules.of(own, Mesh.of(own, last.members())));
     }
@@ -72,10 +72,10 @@ public final class TunnelKeeper {
      * @param members all nodes; null while they are unknown, for those that were known last
      * @param retiredKey is replaced if it is this node's
      */
-    public synchronized Outcome encrypt(Tunnel configured, @Nullable List<Member> members, String retiredKey)
+    public synchronized Outcome encrypt(TunnelEnd configured, @Nullable List<Member> members, String retiredKey)
             throws IOException {
         List<Member> all = members == null ? known().members() : members;
-        Tunnel own = configured.among(all);
+        TunnelEnd own = configured.among(all);
         Mesh mesh = Mesh.of(own, all);
         kernel.guard(EncryptionRules.of(own, mesh));
         remember(new TunnelStore.Known(all, known().learned()));
@@ -98,11 +98,12 @@ public final class TunnelKeeper {
         remember(new TunnelStore.Known(all, learned));
         adaptPods(own, true);
         return new Outcome(
-                keys.newest(), Report.of(kernel.implementation(), mesh, PeerPlan.silent(mesh, state, clock.instant())));
+                keys.newest(),
+                TunnelReport.of(kernel.implementation(), mesh, PeerPlan.silent(mesh, state, clock.instant())));
     }
 
     /** Removes everything, and gives running pods the MTU of a clear network. */
-    public synchronized Outcome clear(Tunnel own) throws IOException {
+    public synchronized Outcome clear(TunnelEnd own) throws IOException {
         if (known != null || store.exists()) {
             kernel.remove();
             store.remove();
@@ -110,11 +111,11 @@ public final class TunnelKeeper {
             LOG.info("packets to other nodes are no longer encrypted");
         }
         adaptPods(own, false);
-        return new Outcome("", Report.OFF);
+        return new Outcome("", TunnelReport.OFF);
     }
 
     /** Only the overlay's way into the tunnel is vital: a second address that the host has lost must not end it. */
-    private void route(Tunnel own, Mesh mesh) throws IOException {
+    private void route(TunnelEnd own, Mesh mesh) throws IOException {
         for (IpAddress source : own.addresses()) {
             IpFamily family = IpFamily.of(source);
             for (RoutePlan table : RoutePlan.values()) {
@@ -137,7 +138,7 @@ public final class TunnelKeeper {
     }
 
     /** A pod that is just ending must not make the tunnel seem broken. */
-    private void adaptPods(Tunnel own, boolean encrypted) {
+    private void adaptPods(TunnelEnd own, boolean encrypted) {
         try {
             kernel.resizePods(own.pods());
         } catch (IOException e) {

@@ -9,8 +9,8 @@ import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
 import dev.troupe.vxlan.encryption.adapter.TunnelFiles;
 import dev.troupe.vxlan.encryption.plan.Member;
-import dev.troupe.vxlan.encryption.plan.Report;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
+import dev.troupe.vxlan.encryption.plan.TunnelReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class TestNode {
         this.address = "198.18." + network + "." + number;
         this.addressV6 = "2001:db8:" + network + "::" + number;
         this.pod = "10.98." + number + ".2";
-        this.device = Tunnel.deviceOf(namespace);
+        this.device = TunnelEnd.deviceOf(namespace);
         this.folder = folder.resolve(namespace);
         this.keeper = newKeeper();
     }
@@ -112,8 +112,8 @@ final class TestNode {
         return keeper;
     }
 
-    Tunnel tunnel(int podMtuBytes) {
-        return new Tunnel(
+    TunnelEnd tunnel(int podMtuBytes) {
+        return new TunnelEnd(
                 "node-" + number,
                 device,
                 51_820,
@@ -122,7 +122,7 @@ final class TestNode {
                 List.of(IpAddress.parse(addresses().getFirst())),
                 site,
                 Set.of(CLEAR_PORT),
-                new Tunnel.Pods(
+                new TunnelEnd.Pods(
                         "pods0",
                         OVERLAY,
                         77,
@@ -138,7 +138,7 @@ final class TestNode {
     }
 
     /** Looks once, and publishes its key. */
-    Report encrypt(List<Member> members, String retiredKey) throws IOException {
+    TunnelReport encrypt(List<Member> members, String retiredKey) throws IOException {
         TunnelKeeper.Outcome outcome = keeper.encrypt(tunnel(overIpv6 ? 1350 : 1370), members, retiredKey);
         key = outcome.key();
         return outcome.report();

@@ -8,7 +8,7 @@ import dev.troupe.host.network.Nftables;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.vxlan.encryption.plan.EncryptionRules;
 import dev.troupe.vxlan.encryption.plan.RoutePlan;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import dev.troupe.vxlan.encryption.plan.WireGuardState;
 import dev.troupe.vxlan.encryption.port.TunnelKernel;
 import java.io.IOException;
@@ -216,7 +216,7 @@ public final class LinuxTunnel implements TunnelKernel {
     }
 
     @Override
-    public void resizePods(Tunnel.Pods pods) throws IOException {
+    public void resizePods(TunnelEnd.Pods pods) throws IOException {
         podLinks.resize(pods);
     }
 

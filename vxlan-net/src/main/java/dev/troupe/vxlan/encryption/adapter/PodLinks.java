@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.host.process.Subprocess;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 record PodLinks(Commands commands, List<Path> folders) {
 
-    void resize(Tunnel.Pods pods) throws IOException {
+    void resize(TunnelEnd.Pods pods) throws IOException {
         JsonNode bridge = commands.list("link", "show", "dev", pods.bridge()).path(0);
         if (bridge.isMissingNode()) {
             return;
@@ -67,7 +67,7 @@ record PodLinks(Commands commands, List<Path> folders) {
     }
 
     /** The index of the node's end of a pod's link; -1 for a namespace that is gone, or no pod of this node. */
-    private static int otherEnd(Commands inside, Tunnel.Pods pods) throws IOException {
+    private static int otherEnd(Commands inside, TunnelEnd.Pods pods) throws IOException {
         Subprocess.Result listed = inside.attempt("ip", "-j", "addr", "show", "dev", "eth0");
         JsonNode link = listed.ok() ? Json.read(listed.output()).path(0) : Json.object();
         boolean own = link.path("addr_info").findValuesAsText("local").stream()

@@ -1,5 +1,6 @@
 package dev.troupe.vxlan.encryption.adapter;
 
+import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.ProcessLog;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.host.process.ProcessExit;
@@ -78,7 +79,7 @@ final class WireGuardGo {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
                 .start()
                 .toHandle();
-        Files.writeString(pidFile, Long.toString(process.pid()));
+        DurableFiles.write(pidFile, DurableFiles.Access.READABLE, Long.toString(process.pid()));
         return process;
     }
 

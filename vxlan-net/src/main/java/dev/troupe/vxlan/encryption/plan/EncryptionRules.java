@@ -78,7 +78,7 @@ public final class EncryptionRules {
     private EncryptionRules() {}
 
     /** Replaces the table, in one transaction. */
-    public static String of(Tunnel own, Mesh mesh) {
+    public static String of(TunnelEnd own, Mesh mesh) {
         StringBuilder script = new StringBuilder(remove()).append("table " + TABLE + " {\n");
         script.append(set("clear", "inet_service", new TreeSet<>(own.clearPorts())));
         for (IpFamily family : IpFamily.values()) {
@@ -87,9 +87,9 @@ public final class EncryptionRules {
             script.append(set("nodes" + version, type, only(family, mesh.addresses())));
             script.append(set("direct" + version, type, only(family, mesh.direct())));
         }
-        Tunnel.Pods pods = own.pods();
+        TunnelEnd.Pods pods = own.pods();
         Map<String, Object> values = Map.of(
-                "MARK", Tunnel.MARK,
+                "MARK", TunnelEnd.MARK,
                 "DEVICE", own.device(),
                 "PORT", own.udpPort(),
                 "BRIDGE", pods.bridge(),
@@ -108,7 +108,7 @@ public final class EncryptionRules {
     }
 
     /** Peers accept only this node's own address as a source. */
-    private static String source(Tunnel own, IpAddress address) {
+    private static String source(TunnelEnd own, IpAddress address) {
         return "oifname \"%s\" meta nfproto %s snat %s to %s"
                 .formatted(own.device(), address.isV4() ? "ipv4" : "ipv6", header(address), address);
     }

@@ -46,7 +46,7 @@ public record Mesh(
     private record Keyed(Member member, NodeSite site, List<IpAddress> addresses) {}
 
     /** If two nodes claim the same address or key, the older one gets it. */
-    public static Mesh of(Tunnel own, Collection<Member> members) {
+    public static Mesh of(TunnelEnd own, Collection<Member> members) {
         Mesh mesh = new Mesh(new TreeSet<>(), new TreeSet<>(), new ArrayList<>(), new TreeMap<>());
         List<Keyed> keyed = new ArrayList<>();
         Set<String> keys = new HashSet<>();
@@ -65,7 +65,7 @@ public record Mesh(
         return mesh;
     }
 
-    private Keyed admit(Tunnel own, Member member, Set<String> keys) {
+    private Keyed admit(TunnelEnd own, Member member, Set<String> keys) {
         List<IpAddress> claimed = member.tunnelAddresses().stream()
                 .filter(address -> isFree(own, address))
                 .toList();
@@ -85,7 +85,7 @@ public record Mesh(
         return new Keyed(member, site, usable);
     }
 
-    private boolean isFree(Tunnel own, IpAddress address) {
+    private boolean isFree(TunnelEnd own, IpAddress address) {
         InetAddress parsed = address.toInetAddress();
         return !addresses.contains(address)
                 && !own.addresses().contains(address)
@@ -100,7 +100,7 @@ public record Mesh(
     }
 
     /** Both ends choose the same relay, because both know the same nodes. */
-    private void link(Tunnel own, List<Keyed> keyed) {
+    private void link(TunnelEnd own, List<Keyed> keyed) {
         Map<Keyed, List<IpAddress>> allowed = new LinkedHashMap<>();
         keyed.stream()
                 .filter(peer -> meet(own.site(), peer.site()))
@@ -125,7 +125,7 @@ public record Mesh(
         return one.canCall(other) || other.canCall(one);
     }
 
-    private static String endpoint(Tunnel own, Keyed peer) {
+    private static String endpoint(TunnelEnd own, Keyed peer) {
         return own.site().reachesDirectly(peer.site())
                 ? Authority.of(peer.addresses().getFirst().toString(), own.udpPort())
                 : peer.site().externalEndpoint();

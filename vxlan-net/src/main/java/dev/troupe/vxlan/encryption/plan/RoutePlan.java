@@ -39,7 +39,7 @@ public enum RoutePlan {
     }
 
     /** The lines for {@code ip -batch}, for the family of one of the node's own addresses. */
-    public List<String> diff(Tunnel own, IpAddress source, Mesh mesh, State state) {
+    public List<String> diff(TunnelEnd own, IpAddress source, Mesh mesh, State state) {
         List<String> lines = new ArrayList<>();
         mesh.addresses().stream()
                 .filter(address -> address.isV4() == source.isV4())
@@ -58,19 +58,19 @@ public enum RoutePlan {
         return lines;
     }
 
-    private String way(Tunnel own, IpAddress source) {
+    private String way(TunnelEnd own, IpAddress source) {
         return switch (this) {
             case TUNNEL -> "dev " + own.device();
             case DEAD_END -> (source.isV4() ? "via 169.254.51.83 onlink" : "via fe80::5183") + " dev " + own.underlay();
         };
     }
 
-    private Map<Integer, String> rules(Tunnel own) {
+    private Map<Integer, String> rules(TunnelEnd own) {
         return switch (this) {
             case TUNNEL ->
                 Map.of(
                         81,
-                        "fwmark " + Tunnel.MARK + "/" + Tunnel.MARK,
+                        "fwmark " + TunnelEnd.MARK + "/" + TunnelEnd.MARK,
                         82,
                         "iif " + own.pods().bridge(),
                         32_781,

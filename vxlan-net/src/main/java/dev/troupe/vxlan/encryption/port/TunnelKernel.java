@@ -2,7 +2,7 @@ package dev.troupe.vxlan.encryption.port;
 
 import dev.troupe.api.IpFamily;
 import dev.troupe.vxlan.encryption.plan.RoutePlan;
-import dev.troupe.vxlan.encryption.plan.Tunnel;
+import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import dev.troupe.vxlan.encryption.plan.WireGuardState;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +40,7 @@ public interface TunnelKernel {
     void route(IpFamily family, List<String> lines) throws IOException;
 
     /** Gives the bridge and both ends of each pod's link to it the pods' MTU. */
-    void resizePods(Tunnel.Pods pods) throws IOException;
+    void resizePods(TunnelEnd.Pods pods) throws IOException;
 
     /** Whether the overlay's device, if it exists, waits briefly for further segments of a TCP stream, to merge them. */
     void mergeSegments(String overlay, boolean wait) throws IOException;

@@ -23,9 +23,9 @@ class EncryptionPlansTest {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    private static Tunnel own(NodeSite site) {
+    private static TunnelEnd own(NodeSite site) {
         List<IpNetwork> ranges = List.of(IpNetwork.parse("10.17.0.0/16"));
-        return new Tunnel(
+        return new TunnelEnd(
                 "own",
                 "troupe.wg",
                 51_820,
@@ -34,7 +34,7 @@ class EncryptionPlansTest {
                 List.of(IpAddress.parse("192.0.2.100")),
                 site,
                 Set.of(6443),
-                new Tunnel.Pods("pods0", "troupe.vxlan", 4242, 4789, IpNetwork.parse("10.17.1.0/24"), ranges, 1370));
+                new TunnelEnd.Pods("pods0", "troupe.vxlan", 4242, 4789, IpNetwork.parse("10.17.1.0/24"), ranges, 1370));
     }
 
     private static Member member(int number, String address, String key, String site, String endpoint) {

@@ -19,29 +19,30 @@ import java.util.stream.Collectors;
  *
  * @param works whether this node's end of the tunnels works
  */
-public record Report(boolean works, String reason, String message) {
+public record TunnelReport(boolean works, String reason, String message) {
     /** Encryption is switched off, and nothing of it is left. */
-    public static final Report OFF = new Report(false, "SwitchedOff", "packets between nodes are not encrypted");
+    public static final TunnelReport OFF =
+            new TunnelReport(false, "SwitchedOff", "packets between nodes are not encrypted");
 
     private static final int MOST_NAMED = 5;
 
     /** @param silent the nodes without a session */
-    public static Report of(String implementation, Mesh mesh, List<String> silent) {
+    public static TunnelReport of(String implementation, Mesh mesh, List<String> silent) {
         SortedMap<String, String> problems = new TreeMap<>(mesh.problems());
         silent.forEach(node -> problems.put(node, "no handshake"));
         String message = implementation + " encrypts packets to other nodes";
         if (problems.isEmpty()) {
-            return new Report(true, EncryptionKeys.ENCRYPTED, message);
+            return new TunnelReport(true, EncryptionKeys.ENCRYPTED, message);
         }
         String named = problems.entrySet().stream()
                 .limit(MOST_NAMED)
                 .map(problem -> problem.getKey() + " (" + problem.getValue() + ")")
                 .collect(Collectors.joining(", ", "", problems.size() > MOST_NAMED ? " and others" : ""));
-        return new Report(true, "PeersUnreachable", message + "; it cannot reach " + named);
+        return new TunnelReport(true, "PeersUnreachable", message + "; it cannot reach " + named);
     }
 
-    public static Report failed(String why) {
-        return new Report(false, "TunnelFailed", why);
+    public static TunnelReport failed(String why) {
+        return new TunnelReport(false, "TunnelFailed", why);
     }
 
     /** The strategic merge patch for the Node's status; empty if it says so already, or has never encrypted. */

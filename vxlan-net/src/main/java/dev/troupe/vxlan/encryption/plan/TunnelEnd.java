@@ -22,7 +22,7 @@ import java.util.Set;
  * @param addresses the node's own, at most one of each family; VXLAN uses the first
  * @param clearPorts TCP ports that nodes must reach without the tunnel, because it depends on them
  */
-public record Tunnel(
+public record TunnelEnd(
         String node,
         String device,
         int udpPort,
@@ -65,7 +65,7 @@ public record Tunnel(
         }
     }
 
-    public Tunnel {
+    public TunnelEnd {
         addresses = List.copyOf(addresses);
         clearPorts = Set.copyOf(clearPorts);
     }
@@ -86,14 +86,14 @@ public record Tunnel(
     }
 
     /** With the address of a further family that this node's own Node has, as its peers see it. */
-    public Tunnel among(List<Member> members) {
+    public TunnelEnd among(List<Member> members) {
         List<IpAddress> all = new ArrayList<>(addresses);
         members.stream()
                 .filter(member -> member.node().equals(node))
                 .flatMap(member -> member.tunnelAddresses().stream())
                 .filter(address -> address(IpFamily.of(address)).isEmpty())
                 .forEach(all::add);
-        return new Tunnel(node, device, udpPort, underlay, underlayMtuBytes, all, site, clearPorts, pods);
+        return new TunnelEnd(node, device, udpPort, underlay, underlayMtuBytes, all, site, clearPorts, pods);
     }
 
     /**
