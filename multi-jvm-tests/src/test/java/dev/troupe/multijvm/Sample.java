@@ -113,6 +113,12 @@ public record Sample(String groupVersion, String resource, boolean namespaced, S
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "spec":{"autoAssign":false,"addresses":["192.0.2.16/28","192.0.2.40-192.0.2.50"]}}""", "{\"spec\":{\"addresses\":[\"192.0.2.16/28\"]}}");
 
+    /** It selects no node, so that nothing connects to its address. */
+    public static final Sample BGP_PEER = new Sample("troupe.dev/v1", "bgppeers", false, """
+            {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
+             "spec":{"address":"192.0.2.1","peerASN":64512,"localASN":4200000000,"bfd":{"enabled":false},
+              "nodeSelector":{"matchLabels":{"no-node-has":"this"}}}}""", "{\"spec\":{\"holdTimeSeconds\":9}}");
+
     /** Every kind except IPAddress, whose names are addresses, and those that need a version to be replaced. */
     public static List<Sample> all() {
         return Stream.concat(active().stream(), StoredSamples.all().stream()).toList();
@@ -137,7 +143,8 @@ public record Sample(String groupVersion, String resource, boolean namespaced, S
                 NETWORK_POLICY,
                 INGRESS,
                 INGRESS_CLASS,
-                ADDRESS_POOL);
+                ADDRESS_POOL,
+                BGP_PEER);
     }
 
     /** The object as a client sends it. */

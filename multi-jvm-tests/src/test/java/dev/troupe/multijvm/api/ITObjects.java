@@ -67,7 +67,7 @@ class ITObjects {
             case "deployments" ->
                 object.at("/status/observedGeneration").equals(object.at("/metadata/generation"))
                         && object.at("/status/conditions").size() > 0;
-            case "flowschemas" -> object.at("/status/conditions").size() > 0;
+            case "flowschemas", "bgppeers" -> object.at("/status/conditions").size() > 0;
             case "replicasets" -> object.at("/status/observedGeneration").equals(object.at("/metadata/generation"));
             default -> true;
         };

@@ -54,6 +54,11 @@ class ITRandomRequests {
     private static final int LINES_OF_A_FAULT = 15;
     private static final String PREFIX = "random-";
 
+    /** A BGPPeer that lost its selector would make the node connect to a random address. */
+    private static final List<Sample> CHANGED_AT_RANDOM =
+            Sample.all().stream().filter(sample -> sample != Sample.BGP_PEER).toList();
+
+
     /** The parts of log messages that mean a failure of an actor or a request handler. */
     private static final List<String> FAULTS = List.of(
             " ERROR ",
@@ -144,7 +149,7 @@ class ITRandomRequests {
         Sample sample = switch (random.nextInt(8)) {
             case 0, 1 -> RUNNING;
             case 2 -> random.nextBoolean() ? LEADING : SERVED;
-            default -> mutations.pick(Sample.all());
+            default -> mutations.pick(CHANGED_AT_RANDOM);
         };
         String name = PREFIX + random.nextInt(4);
         ObjectNode good = sample.object(workspace.namespace(), name);

@@ -81,7 +81,7 @@ final class Balancers {
                 spec: {addresses: ["10.0.0.9-10.0.0.1"]}
                 """;
         assertThat(kubectl.attempt(broken, "apply", "-f", "-").err())
-                .contains("spec.addresses[0]: Invalid value: \"10.0.0.9-10.0.0.1\": must be a range of IPv4 addresses");
+                .contains("spec.addresses[0]: Invalid value: \"10.0.0.9-10.0.0.1\": must be a range of IP addresses");
     }
 
     private List<String> holders(String address) {
