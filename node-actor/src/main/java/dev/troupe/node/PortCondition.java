@@ -2,15 +2,13 @@ package dev.troupe.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.Timestamps;
-import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.node.NodeCondition;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -71,22 +69,11 @@ public final class PortCondition {
     /** @param told the message of the condition; empty if no port is taken */
     static Optional<ObjectNode> patch(JsonNode node, String told, Instant now) {
         boolean waits = !told.isEmpty();
-        String status = waits ? "True" : "False";
-        String message = waits ? told : "every part of the node has its port";
-        ConditionView before = NodeView.of(node).status().condition(TYPE);
-        boolean turned = !before.status().equals(status);
-        boolean same = !turned && before.message().equals(message);
-        if (same || (!before.exists() && !waits)) {
+        NodeView view = NodeView.of(node);
+        if (!waits && !view.status().condition(TYPE).exists()) {
             return Optional.empty();
         }
-        ObjectNode patch = Json.object();
-        ObjectNode condition = Conditions.set(patch.putObject("status"), TYPE, waits, now)
-                .put("reason", waits ? "PortsTaken" : "PortsFree")
-                .put("message", message)
-                .put("lastHeartbeatTime", Timestamps.format(now));
-        if (!turned) {
-            condition.remove("lastTransitionTime"); // the patch keeps that of the present condition
-        }
-        return Optional.of(patch);
+        String message = waits ? told : "every part of the node has its port";
+        return new NodeCondition(TYPE, waits, waits ? "PortsTaken" : "PortsFree", message).patch(view, now);
     }
 }

@@ -2,16 +2,14 @@ package dev.troupe.server.network;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
 import dev.troupe.api.IpRanges;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.Timestamps;
-import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.NetworkChange;
+import dev.troupe.protocol.node.NodeCondition;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -109,18 +107,11 @@ final class FamilyReport {
     /** @param trouble empty for none; a node that never had any has no condition */
     static Optional<ObjectNode> condition(NodeView node, String trouble, Instant now) {
         boolean lacks = !trouble.isEmpty();
-        ConditionView before = node.status().condition(NetworkChange.CONDITION);
-        if (lacks ? before.isTrue() && before.message().equals(trouble) : !before.isTrue()) {
+        if (!lacks && !node.status().condition(NetworkChange.CONDITION).isTrue()) {
             return Optional.empty();
         }
-        ObjectNode patch = Json.object();
-        ObjectNode condition = Conditions.set(patch.putObject("status"), NetworkChange.CONDITION, lacks, now)
-                .put("reason", lacks ? "HostLacksFamily" : "AllFamiliesInUse")
-                .put("message", lacks ? trouble : "new pods get an address of each family")
-                .put("lastHeartbeatTime", Timestamps.format(now));
-        if (lacks == before.isTrue()) {
-            condition.remove("lastTransitionTime"); // the patch keeps that of the present condition
-        }
-        return Optional.of(patch);
+        String reason = lacks ? "HostLacksFamily" : "AllFamiliesInUse";
+        String message = lacks ? trouble : "new pods get an address of each family";
+        return new NodeCondition(NetworkChange.CONDITION, lacks, reason, message).patch(node, now);
     }
 }

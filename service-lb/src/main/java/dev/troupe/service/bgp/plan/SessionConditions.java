@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.BgpPeers;
+import dev.troupe.protocol.node.NodeCondition;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -43,22 +43,9 @@ public final class SessionConditions {
                 changes.addObject().put("type", condition.type()).put("$patch", "delete");
             }
         }
-        states.forEach((peer, state) -> {
-            ConditionView before = node.status().condition(PREFIX + peer);
-            String status = state.works() ? "True" : "False";
-            boolean turned = !before.status().equals(status);
-            if (turned
-                    || !before.reason().equals(state.reason().apiName())
-                    || !before.message().equals(state.message())) {
-                ObjectNode condition = Conditions.set(changes, PREFIX + peer, status, now)
-                        .put("reason", state.reason().apiName())
-                        .put("message", state.message())
-                        .put("lastHeartbeatTime", Timestamps.format(now));
-                if (!turned) {
-                    condition.remove("lastTransitionTime"); // the patch keeps that of the present condition
-                }
-            }
-        });
+        states.forEach((peer, state) -> new NodeCondition(PREFIX + peer, state.works(), state.reason().apiName(), state.message())
+                .change(node, now)
+                .ifPresent(changes::add));
         return changes.isEmpty() ? Optional.empty() : Optional.of(patch);
     }
 

@@ -1,12 +1,9 @@
 package dev.troupe.vxlan.encryption.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
-import dev.troupe.api.Timestamps;
-import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.network.EncryptionKeys;
+import dev.troupe.protocol.node.NodeCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -47,19 +44,9 @@ public record TunnelReport(boolean works, String reason, String message) {
 
     /** The strategic merge patch for the Node's status; empty if it says so already, or has never encrypted. */
     public Optional<ObjectNode> patch(NodeView node, Instant now) {
-        ConditionView before = node.status().condition(EncryptionKeys.CONDITION);
-        boolean turned = !before.exists() || before.isTrue() != works;
-        if ((!turned && before.message().equals(message)) || (!before.exists() && equals(OFF))) {
+        if (equals(OFF) && !node.status().condition(EncryptionKeys.CONDITION).exists()) {
             return Optional.empty();
         }
-        ObjectNode patch = Json.object();
-        ObjectNode condition = Conditions.set(patch.putObject("status"), EncryptionKeys.CONDITION, works, now)
-                .put("reason", reason)
-                .put("message", message)
-                .put("lastHeartbeatTime", Timestamps.format(now));
-        if (!turned) {
-            condition.remove("lastTransitionTime");
-        }
-        return Optional.of(patch);
+        return new NodeCondition(EncryptionKeys.CONDITION, works, reason, message).patch(node, now);
     }
 }
