@@ -2,9 +2,8 @@ package dev.troupe.service.dns;
 
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
-import dev.troupe.host.process.ElasticDeadline;
+import dev.troupe.host.process.BackgroundProcess;
 import dev.troupe.host.process.Installation;
-import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Programs;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,13 +23,16 @@ public final class StandInProcess {
     public static final String COMMAND = "dns-stand-in";
 
     private static final String FOLDER = "dns";
-    private static final Duration EXIT = Duration.ofSeconds(10);
 
     private final Path folder;
+    private final BackgroundProcess process;
 
     /** @param run the node's folder of files that do not survive a reboot */
     public StandInProcess(Path run) {
         this.folder = run.resolve(FOLDER);
+        String arguments = COMMAND + '\0' + folder.getParent() + '\0';
+        this.process = new BackgroundProcess("the stand-in for DNS", folder.resolve("stand-in.pid"),
+                proc -> Files.readString(proc.resolve("cmdline")).contains(arguments));
     }
 
     /** The cluster's records. The stand-in ends when this file is deleted. */
@@ -41,10 +43,6 @@ public final class StandInProcess {
     /** Exists when the stand-in has its port. */
     public Path serving() {
         return folder.resolve("serving");
-    }
-
-    private Path pidFile() {
-        return folder.resolve("stand-in.pid");
     }
 
     void createFolder() throws IOException {
@@ -68,34 +66,17 @@ public final class StandInProcess {
                 Programs.local(command).redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
         builder.environment().put("TROUPE_BUILD", "no");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process shell = builder.start();
-        DurableFiles.write(pidFile(), DurableFiles.Access.PRIVATE, shell.pid() + "\n");
-        return shell.getOutputStream();
+        return process.start(builder).getOutputStream();
     }
 
     /** The stand-in or its shell; a pid that another program has reused is detected. */
     Optional<ProcessHandle> running() {
-        try {
-            long pid = Long.parseLong(Files.readString(pidFile()).strip());
-            String commandLine = Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
-            return commandLine.contains(COMMAND + '\0' + folder.getParent() + '\0')
-                    ? ProcessHandle.of(pid)
-                    : Optional.empty();
-        } catch (IOException | NumberFormatException none) {
-            return Optional.empty();
-        }
+        return process.running();
     }
 
     /** Ends the process, if there is one, and removes its files. */
     public void end() throws IOException {
-        Optional<ProcessHandle> process = running();
-        if (process.isPresent()) {
-            process.get().destroyForcibly();
-            if (!ProcessExit.await(process.get(), ElasticDeadline.after(EXIT, process.get()))) {
-                throw new IOException(
-                        "the stand-in for DNS (pid " + process.get().pid() + ") does not end");
-            }
-        }
+        process.end(Duration.ZERO);
         FileTrees.delete(folder);
     }
 }

@@ -3,25 +3,20 @@ package dev.troupe.service.bgp.adapter;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.ProcessLog;
+import dev.troupe.host.process.BackgroundProcess;
 import dev.troupe.host.process.ElasticDeadline;
-import dev.troupe.host.process.ProcessExit;
-import dev.troupe.host.process.Programs;
 import dev.troupe.service.bgp.plan.BirdConfig;
 import dev.troupe.service.bgp.port.BgpDaemon;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +73,7 @@ public final class BirdProcess implements BgpDaemon {
     @Override
     public void run(String config) throws IOException {
         log.rotate();
-        if (running(BIRD).isEmpty()) {
+        if (process(BIRD).running().isEmpty()) {
             startBird(config);
         } else if (!config.equals(loaded)) {
             loaded = "";
@@ -86,7 +81,7 @@ public final class BirdProcess implements BgpDaemon {
             socket.ask("configure");
         }
         loaded = config;
-        if (running(KEEPER).isEmpty()) {
+        if (process(KEEPER).running().isEmpty()) {
             String birdc = program().resolveSibling("birdc").toString();
             start(KEEPER, "sh", "-c", keeperScript(), KEEPER, birdc, Long.toString(unconfirmed.toSeconds()));
         }
@@ -138,21 +133,7 @@ public final class BirdProcess implements BgpDaemon {
     }
 
     private Process start(String name, String... command) throws IOException {
-        List<String> detached = new ArrayList<>(List.of("setsid"));
-        detached.addAll(List.of(command));
-        Process process = Programs.local(detached)
-                .directory(folder.toFile())
-                .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
-                .redirectErrorStream(true)
-                .redirectOutput(Redirect.appendTo(log.file().toFile()))
-                .start();
-        try {
-            DurableFiles.write(folder.resolve(name + ".pid"), DurableFiles.Access.PRIVATE, process.pid() + "\n");
-        } catch (IOException e) {
-            process.destroyForcibly(); // nothing would find it again
-            throw e;
-        }
-        return process;
+        return process(name).start(BackgroundProcess.detached(List.of(command), log).directory(folder.toFile()));
     }
 
     private static String keeperScript() throws IOException {
@@ -162,15 +143,8 @@ public final class BirdProcess implements BgpDaemon {
     }
 
     /** A pid that another program has reused is detected: both processes work in the folder. */
-    private Optional<ProcessHandle> running(String name) {
-        try {
-            long pid = Long.parseLong(
-                    Files.readString(folder.resolve(name + ".pid")).strip());
-            Path directory = Path.of("/proc", Long.toString(pid), "cwd");
-            return Files.isSameFile(directory, folder) ? ProcessHandle.of(pid) : Optional.empty();
-        } catch (IOException | NumberFormatException none) {
-            return Optional.empty();
-        }
+    private BackgroundProcess process(String name) {
+        return new BackgroundProcess(name, folder.resolve(name + ".pid"), proc -> Files.isSameFile(proc.resolve("cwd"), folder));
     }
 
     @Override
@@ -192,16 +166,8 @@ public final class BirdProcess implements BgpDaemon {
 
     @Override
     public void stop() throws IOException {
-        for (ProcessHandle process :
-                Stream.of(KEEPER, BIRD).flatMap(name -> running(name).stream()).toList()) {
-            process.destroy(); // BIRD tells its routers
-            if (!ProcessExit.await(process, EXIT)) {
-                process.destroyForcibly();
-                if (!ProcessExit.await(process, ElasticDeadline.after(START, process))) {
-                    throw new IOException("the process " + process.pid() + " for BGP does not end");
-                }
-            }
-        }
+        process(KEEPER).end(EXIT);
+        process(BIRD).end(EXIT); // BIRD tells its routers
         FileTrees.delete(folder);
     }
 }

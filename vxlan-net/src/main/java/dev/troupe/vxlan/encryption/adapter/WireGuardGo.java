@@ -1,11 +1,9 @@
 package dev.troupe.vxlan.encryption.adapter;
 
-import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.ProcessLog;
+import dev.troupe.host.process.BackgroundProcess;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.host.process.ProcessExit;
-import dev.troupe.host.process.Programs;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +26,7 @@ final class WireGuardGo {
 
     private final Commands commands;
     private final String device;
-    private final Path pidFile;
+    private final BackgroundProcess background;
     private final Path socket;
     private final ProcessLog log;
     private volatile Runnable ended = () -> {};
@@ -38,7 +36,8 @@ final class WireGuardGo {
     WireGuardGo(Commands commands, String device, Path run) {
         this.commands = commands;
         this.device = device;
-        this.pidFile = run.resolve("wireguard-go.pid");
+        this.background = new BackgroundProcess(PROGRAM, run.resolve("wireguard-go.pid"),
+                proc -> Files.readString(proc.resolve("cmdline")).endsWith("\0--foreground\0" + device + '\0'));
         this.socket = Path.of("/var/run/wireguard", device + ".sock");
         this.log = new ProcessLog(run.resolve("wireguard-go.log"), run.resolve("wireguard-go.log.1"), LOG_BYTES);
     }
@@ -50,7 +49,7 @@ final class WireGuardGo {
     /** Starts it unless it runs, and waits for its socket. */
     void ensure() throws IOException {
         log.rotate();
-        Optional<ProcessHandle> running = running();
+        Optional<ProcessHandle> running = background.running();
         ProcessHandle process = running.isPresent() ? running.get() : start();
         if (!process.equals(watched)) {
             watched = process;
@@ -71,38 +70,17 @@ final class WireGuardGo {
             LOG.warn("{} (process {}) has ended; starting it again", PROGRAM, watched.pid());
         }
         Files.deleteIfExists(socket);
-        Files.createDirectories(pidFile.getParent());
-        // Each of these programs replaces itself with the next, so the process id stays.
-        ProcessHandle process = Programs.local(commands.line(List.of("setsid", PROGRAM, "--foreground", device)))
-                .redirectErrorStream(true)
-                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
-                .start()
-                .toHandle();
-        DurableFiles.write(pidFile, DurableFiles.Access.READABLE, Long.toString(process.pid()));
-        return process;
-    }
-
-    /** The process of the file, unless another one has its id by now. */
-    private Optional<ProcessHandle> running() throws IOException {
-        String pid = Files.exists(pidFile) ? Files.readString(pidFile).strip() : "";
-        return Optional.of(pid)
-                .filter(text -> text.matches("\\d{1,9}"))
-                .flatMap(text -> ProcessHandle.of(Long.parseLong(text)))
-                .filter(process -> !ProcessExit.hasEnded(process))
-                .filter(process -> process.info().commandLine().orElse("").endsWith(" --foreground " + device));
+        Files.createDirectories(log.file().getParent());
+        List<String> command = commands.line(List.of(PROGRAM, "--foreground", device));
+        return background.start(BackgroundProcess.detached(command, log)).toHandle();
     }
 
     void stop() throws IOException {
-        Optional<ProcessHandle> running = running();
+        boolean ran = background.running().isPresent();
         watched = null;
-        if (running.isPresent()) {
-            running.get().destroyForcibly();
-            if (!ProcessExit.await(running.get(), START_LIMIT)) {
-                throw new IOException(PROGRAM + " (process " + running.get().pid() + ") does not end");
-            }
+        background.end(Duration.ZERO);
+        if (ran) {
             Files.deleteIfExists(socket);
         }
-        Files.deleteIfExists(pidFile);
     }
 }
