@@ -53,7 +53,7 @@ firewall() {
   firewall-cmd --permanent --add-port={80,443,6443,28000-29999}/tcp --add-port=30000-32767/{tcp,udp}
   [ ${#nodes[@]} -gt 0 ] || mapfile -t nodes < <(ip -o -4 addr show | awk -v own="$address/" 'index($4, own) == 1 { print $4 }')
   local node port
-  for port in {10250,25520,25521}/tcp {4789,7946}/udp; do
+  for port in {10250,25520,25521}/tcp {4789,7946,51820}/udp; do
     # Earlier versions of this script opened these ports to all addresses.
     firewall-cmd --permanent --remove-port="$port"
     for node in "${nodes[@]}"; do

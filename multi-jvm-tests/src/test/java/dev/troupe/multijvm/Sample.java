@@ -114,7 +114,8 @@ public record Sample(String groupVersion, String resource, boolean namespaced, S
              "spec":{"autoAssign":false,"addresses":["192.0.2.16/28","192.0.2.40-192.0.2.50"]}}""", "{\"spec\":{\"addresses\":[\"192.0.2.16/28\"]}}");
 
     /** It selects no node, so that nothing connects to its address. */
-    public static final Sample BGP_PEER = new Sample("troupe.dev/v1", "bgppeers", false, """
+    public static final Sample BGP_PEER =
+            new Sample("troupe.dev/v1", "bgppeers", false, """
             {"metadata":{"name":"NAME","labels":{"sample":"yes"}},
              "spec":{"address":"192.0.2.1","peerASN":64512,"localASN":4200000000,"bfd":{"enabled":false},
               "nodeSelector":{"matchLabels":{"no-node-has":"this"}}}}""", "{\"spec\":{\"holdTimeSeconds\":9}}");

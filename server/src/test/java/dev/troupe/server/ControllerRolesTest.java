@@ -108,6 +108,10 @@ class ControllerRolesTest {
             Map.entry("LostNodePods", List.of("system:controller:pod-garbage-collector")),
             Map.entry("TerminatedPods", List.of("system:controller:pod-garbage-collector")),
             Map.entry("NodeAgent", List.of("system:node")),
+            Map.entry("StaticPods", List.of("system:node")),
+            Map.entry("DevicePlugins", List.of("system:node")),
+            Map.entry("DynamicResources", List.of("system:node")),
+            Map.entry("Encryption", List.of("system:node")),
             // These write events only, as the recorder.
             Map.entry("ServiceProxy", List.of("system:controller:event-recorder")),
             Map.entry("NetworkPolicyAgent", List.of("system:controller:event-recorder")),

@@ -58,7 +58,6 @@ class ITRandomRequests {
     private static final List<Sample> CHANGED_AT_RANDOM =
             Sample.all().stream().filter(sample -> sample != Sample.BGP_PEER).toList();
 
-
     /** The parts of log messages that mean a failure of an actor or a request handler. */
     private static final List<String> FAULTS = List.of(
             " ERROR ",

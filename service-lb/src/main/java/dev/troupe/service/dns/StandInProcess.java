@@ -31,7 +31,9 @@ public final class StandInProcess {
     public StandInProcess(Path run) {
         this.folder = run.resolve(FOLDER);
         String arguments = COMMAND + '\0' + folder.getParent() + '\0';
-        this.process = new BackgroundProcess("the stand-in for DNS", folder.resolve("stand-in.pid"),
+        this.process = new BackgroundProcess(
+                "the stand-in for DNS",
+                folder.resolve("stand-in.pid"),
                 proc -> Files.readString(proc.resolve("cmdline")).contains(arguments));
     }
 

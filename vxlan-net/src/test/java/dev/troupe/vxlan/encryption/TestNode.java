@@ -182,7 +182,8 @@ final class TestNode {
     }
 
     long processId() throws IOException {
-        return Long.parseLong(Files.readString(folder.resolve("wireguard-go.pid")).strip());
+        return Long.parseLong(
+                Files.readString(folder.resolve("wireguard-go.pid")).strip());
     }
 
     /** @param namespace empty for a script that names its namespaces */

@@ -41,7 +41,8 @@ public final class BackgroundProcess {
 
     /** A command in a session of its own, without input, and with its output in the log. */
     public static ProcessBuilder detached(List<String> command, ProcessLog log) {
-        return Programs.local(Stream.concat(Stream.of("setsid"), command.stream()).toList())
+        return Programs.local(
+                        Stream.concat(Stream.of("setsid"), command.stream()).toList())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.file().toFile()));

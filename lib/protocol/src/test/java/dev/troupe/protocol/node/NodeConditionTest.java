@@ -19,7 +19,8 @@ class NodeConditionTest {
 
     @Test
     void writesNothingThatTheNodeSaysAlready() {
-        assertThat(new NodeCondition("Linked", true, "Up", "works").patch(NODE, NOW)).isEmpty();
+        assertThat(new NodeCondition("Linked", true, "Up", "works").patch(NODE, NOW))
+                .isEmpty();
     }
 
     @Test
@@ -27,7 +28,9 @@ class NodeConditionTest {
         assertThat(patch(new NodeCondition("Linked", true, "Slow", "works"))).isEqualTo(Json.read("""
                 [{"type":"Linked","status":"True","reason":"Slow","message":"works",
                   "lastHeartbeatTime":"2026-01-02T03:04:05Z"}]"""));
-        assertThat(patch(new NodeCondition("Linked", false, "Up", "works")).at("/0/lastTransitionTime").asText())
+        assertThat(patch(new NodeCondition("Linked", false, "Up", "works"))
+                        .at("/0/lastTransitionTime")
+                        .asText())
                 .isEqualTo("2026-01-02T03:04:05Z");
     }
 }

@@ -133,7 +133,8 @@ public final class BirdProcess implements BgpDaemon {
     }
 
     private Process start(String name, String... command) throws IOException {
-        return process(name).start(BackgroundProcess.detached(List.of(command), log).directory(folder.toFile()));
+        return process(name)
+                .start(BackgroundProcess.detached(List.of(command), log).directory(folder.toFile()));
     }
 
     private static String keeperScript() throws IOException {
@@ -144,7 +145,8 @@ public final class BirdProcess implements BgpDaemon {
 
     /** A pid that another program has reused is detected: both processes work in the folder. */
     private BackgroundProcess process(String name) {
-        return new BackgroundProcess(name, folder.resolve(name + ".pid"), proc -> Files.isSameFile(proc.resolve("cwd"), folder));
+        return new BackgroundProcess(
+                name, folder.resolve(name + ".pid"), proc -> Files.isSameFile(proc.resolve("cwd"), folder));
     }
 
     @Override

@@ -43,7 +43,8 @@ public final class SessionConditions {
                 changes.addObject().put("type", condition.type()).put("$patch", "delete");
             }
         }
-        states.forEach((peer, state) -> new NodeCondition(PREFIX + peer, state.works(), state.reason().apiName(), state.message())
+        states.forEach((peer, state) -> new NodeCondition(
+                        PREFIX + peer, state.works(), state.reason().apiName(), state.message())
                 .change(node, now)
                 .ifPresent(changes::add));
         return changes.isEmpty() ? Optional.empty() : Optional.of(patch);

@@ -36,7 +36,9 @@ final class WireGuardGo {
     WireGuardGo(Commands commands, String device, Path run) {
         this.commands = commands;
         this.device = device;
-        this.background = new BackgroundProcess(PROGRAM, run.resolve("wireguard-go.pid"),
+        this.background = new BackgroundProcess(
+                PROGRAM,
+                run.resolve("wireguard-go.pid"),
                 proc -> Files.readString(proc.resolve("cmdline")).endsWith("\0--foreground\0" + device + '\0'));
         this.socket = Path.of("/var/run/wireguard", device + ".sock");
         this.log = new ProcessLog(run.resolve("wireguard-go.log"), run.resolve("wireguard-go.log.1"), LOG_BYTES);
