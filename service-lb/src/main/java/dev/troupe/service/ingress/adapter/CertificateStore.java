@@ -8,18 +8,19 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,6 @@ public final class CertificateStore implements KeyCertOptions {
 
     private static final String CERTIFICATE = "tls.crt";
     private static final String KEY = "tls.key";
-    private static final Integer DNS_NAME = 2;
 
     private final RoutingTable names;
     private final PemKeyCertOptions byDefault;
@@ -70,12 +70,7 @@ public final class CertificateStore implements KeyCertOptions {
     /** The DNS names of a certificate that {@link #read} has returned, in lower case. */
     public static List<String> names(KeyManagerFactory keys) throws GeneralSecurityException {
         X509KeyManager manager = (X509KeyManager) keys.getKeyManagers()[0];
-        Collection<List<?>> names = manager.getCertificateChain(alias(manager))[0].getSubjectAlternativeNames();
-        return Stream.ofNullable(names)
-                .flatMap(Collection::stream)
-                .filter(name -> name.getFirst().equals(DNS_NAME))
-                .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
-                .toList();
+        return PemKeys.dnsNames(manager.getCertificateChain(alias(manager))[0]);
     }
 
     /**
@@ -84,35 +79,30 @@ public final class CertificateStore implements KeyCertOptions {
      * @throws GeneralSecurityException with the reason if they are invalid
      */
     public static KeyManagerFactory read(JsonNode secret) throws GeneralSecurityException {
-        PemKeyCertOptions pem =
-                new PemKeyCertOptions().setCertValue(data(secret, CERTIFICATE)).setKeyValue(data(secret, KEY));
-        KeyManagerFactory factory;
+        String certificates = data(secret, CERTIFICATE);
+        String keyPem = data(secret, KEY);
         try {
-            factory = pem.getKeyManagerFactory(null); // only files need Vert.x
-        } catch (Exception e) { // the parser throws various exceptions for invalid PEM
+            List<X509Certificate> chain = PemKeys.chain(certificates);
+            PrivateKey key = PemKeys.key(keyPem);
+            // A certificate with the key of another one would break every handshake.
+            if (!isPair(key, chain.getFirst())) {
+                throw new GeneralSecurityException(KEY + " is not the key of " + CERTIFICATE);
+            }
+            return PemKeys.managers(key, chain);
+        } catch (IOException | CertificateException | RuntimeException e) { // the parser throws various exceptions
             throw new GeneralSecurityException(UNREADABLE + Failures.text(e), e);
         }
-        checkPair((X509KeyManager) factory.getKeyManagers()[0]);
-        return factory;
     }
 
-    private static Buffer data(JsonNode secret, String field) throws GeneralSecurityException {
+    private static String data(JsonNode secret, String field) throws GeneralSecurityException {
         String encoded = Json.text(secret.path("data"), field);
         if (encoded.isEmpty()) {
             throw new GeneralSecurityException("there is no " + field);
         }
         try {
-            return Buffer.buffer(Base64.getDecoder().decode(encoded));
+            return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw new GeneralSecurityException(field + " is not base64", e);
-        }
-    }
-
-    /** A certificate with the key of another one would break every handshake. */
-    private static void checkPair(X509KeyManager manager) throws GeneralSecurityException {
-        String alias = alias(manager);
-        if (!isPair(manager.getPrivateKey(alias), manager.getCertificateChain(alias)[0])) {
-            throw new GeneralSecurityException(KEY + " is not the key of " + CERTIFICATE);
         }
     }
 

@@ -10,15 +10,32 @@ import dev.troupe.service.ingress.TlsSecrets;
 import dev.troupe.service.ingress.plan.IngressRoutes;
 import dev.troupe.service.ingress.plan.RoutingTable;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Date;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509KeyManager;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CertificateStoreTest {
     private static final Vertx VERTX = Vertx.vertx();
@@ -120,7 +137,7 @@ final class CertificateStoreTest {
     void brokenSecretsChangeNothing() throws Exception {
         ingress("web", "[{\"hosts\": [\"www.shop.example\"], \"secretName\": \"www\"}]");
         put("www", www);
-        assertRefused(new TlsSecrets.Pair(www.certificate(), all.key()), CertificateStore.UNREADABLE);
+        assertRefused(new TlsSecrets.Pair(www.certificate(), all.key()), "tls.key is not the key of tls.crt");
         assertRefused(new TlsSecrets.Pair(all.certificate(), byDefault.key()), "tls.key is not the key of tls.crt");
         assertRefused(new TlsSecrets.Pair("", www.key()), "there is no tls.crt");
         assertRefused(new TlsSecrets.Pair(www.certificate(), ""), "there is no tls.key");
@@ -129,6 +146,36 @@ final class CertificateStoreTest {
         Json.child(odd, "data").put("tls.key", "%%%");
         assertRefused(odd, "tls.key is not base64");
         assertThat(shown("www.shop.example")).isEqualTo("CN=www.shop.example");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RSA,2048,SHA256withRSA", "EC,256,SHA256withECDSA"})
+    void readsOpenSslsKeysAndNamesThatTheJdkRefuses(String type, int bits, String signature) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(type, new BouncyCastleProvider());
+        generator.initialize(bits);
+        KeyPair keys = generator.generateKeyPair();
+        X500Name name = new X500Name("CN=odd");
+        Date day = Date.from(Instant.EPOCH);
+        GeneralNames alternatives = new GeneralNames(new GeneralName[] {
+            new GeneralName(GeneralName.uniformResourceIdentifier, "*"), new GeneralName(GeneralName.dNSName, "*.Org")
+        });
+        Object certificate = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, day, day, name, keys.getPublic())
+                .addExtension(Extension.subjectAlternativeName, false, alternatives)
+                .build(new JcaContentSignerBuilder(signature).build(keys.getPrivate()));
+
+        KeyManagerFactory read =
+                CertificateStore.read(TlsSecrets.secret("shop", "odd", pem(certificate), pem(keys.getPrivate())));
+
+        assertThat(subject(read)).isEqualTo("CN=odd");
+        assertThat(CertificateStore.names(read)).containsExactly("*.org");
+    }
+
+    private static String pem(Object object) throws IOException {
+        StringWriter text = new StringWriter();
+        try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+            writer.writeObject(object);
+        }
+        return text.toString();
     }
 
     private void assertRefused(TlsSecrets.Pair pair, String why) {
