@@ -1,17 +1,22 @@
 package dev.troupe.apiserver.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ConditionView;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.List;
 import java.util.Set;
 
 /**
  * Filters Node objects for a worker: its own is complete. Others contain only their addresses and pod subnets, and are
- * sent only when these change. Their conditions, taints, images and owners are confidential.
+ * sent only when these change. Their conditions, taints, images and owners are confidential, except whether a
+ * control node can relay encrypted packets.
  */
 final class NodeFilter implements ChangeFeed.Subscriber {
     private static final Set<String> METADATA = Set.of("name", "uid", "creationTimestamp", "resourceVersion");
@@ -21,6 +26,7 @@ final class NodeFilter implements ChangeFeed.Subscriber {
             "topology.kubernetes.io/region",
             "node.kubernetes.io/exclude-from-external-load-balancers");
     private static final Set<String> SPEC = Set.of("podCIDR", "podCIDRs");
+    private static final List<String> OF_RELAYS = List.of("Ready", EncryptionKeys.CONDITION);
     private static final String ANNOTATIONS = "troupe.dev/";
 
     private final String worker;
@@ -82,7 +88,16 @@ final class NodeFilter implements ChangeFeed.Subscriber {
             }
         });
         copy(full.path("spec"), SPEC, tree.putObject("spec"));
-        copy(full.path("status"), Set.of("addresses"), tree.putObject("status"));
+        ObjectNode status = tree.putObject("status");
+        copy(full.path("status"), Set.of("addresses"), status);
+        if (metadata.path("labels").has(NodeKeys.CONTROL_LABEL) && annotations.has(EncryptionKeys.PUBLIC_KEY)) {
+            ArrayNode conditions = status.putArray("conditions");
+            OF_RELAYS.stream()
+                    .map(node.asNode().status()::condition)
+                    .filter(ConditionView::exists)
+                    .forEach(told ->
+                            conditions.addObject().put("type", told.type()).put("status", told.status()));
+        }
         return tree;
     }
 

@@ -6,6 +6,10 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.server.settings.NodeConfig;
@@ -15,17 +19,18 @@ import dev.troupe.vxlan.encryption.TunnelKeeper;
 import dev.troupe.vxlan.encryption.adapter.LinuxTunnel;
 import dev.troupe.vxlan.encryption.adapter.TunnelFiles;
 import dev.troupe.vxlan.encryption.adapter.WireGuardPrograms;
+import dev.troupe.vxlan.encryption.plan.Member;
 import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import dev.troupe.vxlan.plan.PodNetwork;
 import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
@@ -48,6 +53,7 @@ public final class EncryptionWiring {
     private final OverlayWiring overlay;
     private final EncryptionSettings settings;
     private final Set<Integer> clearPorts;
+    private final Set<Integer> databasePorts;
     private final TunnelKeeper keeper;
     private @Nullable NetworkContext context;
     private @Nullable ActorRef<Encryption.Command> actor;
@@ -57,6 +63,7 @@ public final class EncryptionWiring {
         this.overlay = overlay;
         this.settings = EncryptionSettings.from(config);
         this.clearPorts = clearPorts(config);
+        this.databasePorts = databasePorts(config);
         this.keeper = new TunnelKeeper(kernel(node), files(node), settings.keyLifetime(), InstantSource.system());
     }
 
@@ -73,7 +80,7 @@ public final class EncryptionWiring {
         EncryptionWiring wiring = new EncryptionWiring(node, config, overlay);
         Encryption.Wanted wanted = wiring.wanted();
         if (wanted.on()) {
-            wiring.keeper.guard(wanted.tunnel());
+            wiring.keeper.guard(wanted.tunnel(), List.of());
         }
         overlay.families().cluster().listen(_ -> wiring.changed());
         return wiring;
@@ -112,19 +119,28 @@ public final class EncryptionWiring {
     static Set<Integer> clearPorts(Config config) {
         Set<Integer> ports = new HashSet<>(EncryptionSettings.from(config).clearPorts());
         OWN_PORTS.forEach(path -> ports.add(config.getInt(path)));
-        List<String> servers = new ArrayList<>(config.getStringList("troupe.worker.servers"));
-        servers.add(config.getString("troupe.joining.endpoint"));
-        String database = config.getString("troupe.persistence.database");
-        if (database.startsWith("jdbc:")) {
-            servers.add(database.replaceFirst("\\?.*", ""));
-            if (!PORT.matcher(servers.getLast()).find()) {
-                ports.add(POSTGRES_PORT);
-            }
-        }
-        servers.forEach(
-                server -> PORT.matcher(server).results().forEach(found -> ports.add(Integer.parseInt(found.group(1)))));
+        config.getStringList("troupe.worker.servers").forEach(server -> ports.addAll(portsIn(server)));
+        ports.addAll(portsIn(config.getString("troupe.joining.endpoint")));
+        ports.addAll(databasePorts(config));
         ports.remove(0);
         return ports;
+    }
+
+    /** Empty for the embedded database. */
+    static Set<Integer> databasePorts(Config config) {
+        String database = config.getString("troupe.persistence.database");
+        if (!database.startsWith("jdbc:")) {
+            return Set.of();
+        }
+        Set<Integer> named = portsIn(database.replaceFirst("\\?.*", ""));
+        return named.isEmpty() ? Set.of(POSTGRES_PORT) : named;
+    }
+
+    private static Set<Integer> portsIn(String servers) {
+        return PORT.matcher(servers)
+                .results()
+                .map(found -> Integer.parseInt(found.group(1)))
+                .collect(Collectors.toSet());
     }
 
     /** The agent's settings, with the annotation that tells whether this node can encrypt. */
@@ -160,6 +176,7 @@ public final class EncryptionWiring {
                 List.of(IpAddress.parse(node.address())),
                 settings.site(),
                 clearPorts,
+                databasePorts,
                 new TunnelEnd.Pods(
                         overlay.bridge(),
                         vtep.device(),
@@ -172,20 +189,34 @@ public final class EncryptionWiring {
                 tunnel, overlay.enabled() && network.encryption() == ClusterNetwork.Encryption.WIREGUARD);
     }
 
+    private static List<Member> members(ChangeFeed feed) {
+        return feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .map(object -> Member.of(object.asNode()))
+                .toList();
+    }
+
+    /** The Node keeps its key and condition if the node ends just after it has removed its tunnel. */
+    static boolean hasKey(ChangeFeed feed, String name) {
+        return feed.find(ResourceKey.clusterScoped(Resources.NODES, name))
+                .filter(own ->
+                        !own.metadata().annotation(EncryptionKeys.PUBLIC_KEY).isEmpty())
+                .isPresent();
+    }
+
     /** The rules are set before this returns, so a pod that the feed brings after the change finds them. */
     private synchronized void changed() {
         Encryption.Wanted wanted = wanted();
+        NetworkContext started = context;
         if (wanted.on()) {
             try {
-                keeper.guard(wanted.tunnel());
+                keeper.guard(wanted.tunnel(), started == null ? List.of() : members(started.feed()));
             } catch (IOException e) {
                 LOG.warn("cannot stop clear packets to other nodes, retrying: {}", Failures.text(e));
             }
         }
-        NetworkContext started = context;
         if (actor != null) {
             actor.tell(new Encryption.Changed());
-        } else if (started != null && (wanted.on() || keeper.hasTraces())) {
+        } else if (started != null && (wanted.on() || keeper.hasTraces() || hasKey(started.feed(), node.name()))) {
             Encryption.Parts parts = new Encryption.Parts(
                     node.name(),
                     this::wanted,

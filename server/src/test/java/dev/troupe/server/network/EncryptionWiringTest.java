@@ -9,6 +9,8 @@ import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.network.NetworkChange;
 import dev.troupe.testkit.Builders;
+import dev.troupe.testkit.InMemoryCluster;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +31,16 @@ class EncryptionWiringTest {
                 """)).contains(7443, 8443, 5432).doesNotContain(1, 77, 99);
         assertThat(clearPorts("troupe.persistence.database = \"jdbc:postgresql://a:6432,b:6433/troupe\""))
                 .contains(6432, 6433);
+    }
+
+    @Test
+    void aNodeThatStillShowsAKeyHasSomethingToRemove() {
+        InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
+        cluster.create(Builders.node("a").annotation(EncryptionKeys.PUBLIC_KEY, "key"));
+        cluster.create(Builders.node("b"));
+        assertThat(List.of("a", "b", "c"))
+                .filteredOn(name -> EncryptionWiring.hasKey(cluster, name))
+                .containsExactly("a");
     }
 
     @Test

@@ -18,10 +18,12 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.vxlan.encryption.plan.Member;
+import dev.troupe.vxlan.encryption.plan.ReportPace;
 import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import dev.troupe.vxlan.encryption.plan.TunnelReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     private final Parts parts;
     private final TimerScheduler<Command> timers;
     private final SortedMap<String, Member> members = new TreeMap<>();
+    private final ReportPace pace = new ReportPace();
     private @Nullable NodeView self;
     private boolean complete;
     private boolean busy;
@@ -222,16 +225,23 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         ObjectNode patch = Json.object();
         ObjectNode annotations = patch.putObject("metadata").putObject("annotations");
         wanted.forEach((name, value) -> annotations.put(name, value.isEmpty() ? null : value));
-        write("", WriteRequest.PatchType.MERGE, patch);
+        if (pace.mayWrite(wanted, parts.clock().instant())) {
+            write("", WriteRequest.PatchType.MERGE, patch);
+        }
         return false;
     }
 
     /** Returns whether the Node has this condition already. */
     private boolean report(TunnelReport report) {
-        Optional<ObjectNode> patch = self == null
-                ? Optional.empty()
-                : report.patch(self, parts.clock().instant());
-        patch.ifPresent(status -> write("status", WriteRequest.PatchType.STRATEGIC, status));
+        if (self == null) {
+            return false;
+        }
+        Instant now = parts.clock().instant();
+        boolean due = pace.isDue(report, self.status().condition(EncryptionKeys.CONDITION), now);
+        Optional<ObjectNode> patch = report.patch(self, now);
+        if (due && patch.isPresent() && pace.mayWrite(report, now)) {
+            write("status", WriteRequest.PatchType.STRATEGIC, patch.get());
+        }
         return patch.isEmpty();
     }
 

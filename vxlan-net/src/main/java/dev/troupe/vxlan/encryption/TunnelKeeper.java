@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,12 +59,18 @@ public final class TunnelKeeper {
         kernel.whenEnded(listener);
     }
 
-    /** Stops clear packets to the nodes that were known last. It needs neither WireGuard nor the control plane. */
-    public synchronized void guard(TunnelEnd configured) throws IOException {
-        TunnelStore.Known last = known();
-        TunnelEnd own = configured.among(last.members());
-        remember(last);
-        kernel.guard(EncryptionRules.of(own, Mesh.of(own, last.members())));
+    /**
+     * Stops clear packets to these nodes, and to those that were known last. It needs neither WireGuard nor the control
+     * plane.
+     */
+    public synchronized void guard(TunnelEnd configured, List<Member> present) throws IOException {
+        Map<String, Member> byName = new TreeMap<>();
+        known().members().forEach(member -> byName.put(member.node(), member));
+        present.forEach(member -> byName.put(member.node(), member));
+        List<Member> all = List.copyOf(byName.values());
+        TunnelEnd own = configured.among(all);
+        remember(new TunnelStore.Known(all, known().learned()));
+        kernel.guard(EncryptionRules.of(own, Mesh.of(own, all)));
     }
 
     /**

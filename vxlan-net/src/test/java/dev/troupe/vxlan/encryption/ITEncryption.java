@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ITEncryption {
     private static final String MARKER = "bytes-of-a-pod;";
     private static final int PORT = 8080;
+    private static final int BGP_PORT = 179;
     private static final int WAIT_MILLIS = 500;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -105,6 +106,10 @@ class ITEncryption {
         assertThat(capturedMarker(first, second)).as("without encryption").isTrue();
 
         startCapture();
+        first.restart().guard(first.tunnel(1370), members());
+        assertThat(sends(first.podNamespace, second.namespace, second.address))
+                .as("before the first look")
+                .isFalse();
         assertThat(first.encrypt(members(), "").message()).endsWith("it cannot reach node-2 (it has no key yet)");
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
         assertThat(sends(first.namespace, second.namespace, second.address)).isFalse();
@@ -130,6 +135,9 @@ class ITEncryption {
                 .isTrue();
         assertThat(sends(second.podNamespace, first.podNamespace, first.pod)).isTrue();
         assertThat(first.encrypt(members(), "").reason()).isEqualTo("Encrypted");
+        TestNode.sh(second.namespace, "ip addr add 198.18.1.99/24 dev eth0");
+        assertThat(talks(first.namespace, second.namespace, "198.18.1.99", PORT, "to a further address"))
+                .isTrue();
         survivesTheJvmAndFailsClosed(first, second);
         assertThat(capturedMarker(first, second)).isFalse();
 
@@ -158,7 +166,7 @@ class ITEncryption {
                 .remove();
         TestNode.sh(first.namespace, "ip link delete troupe.vxlan");
         TunnelKeeper keeper = first.restart();
-        keeper.guard(first.tunnel(1370));
+        keeper.guard(first.tunnel(1370), List.of());
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
         assertThat(sends(first.podNamespace, second.namespace, second.address)).isFalse();
         first.overlay(nodes);
@@ -212,6 +220,14 @@ class ITEncryption {
         awaitTalk(home.podNamespace, office.podNamespace, office.pod);
         assertThat(talks(control.namespace, home.namespace, home.address, TestNode.CLEAR_PORT))
                 .isTrue();
+
+        List<Member> withRoutersAddress = new ArrayList<>(members());
+        withRoutersAddress.add(new Member("new", "", false, false, List.of("198.18.1.254"), "", "far", ""));
+        control.encrypt(withRoutersAddress, "");
+        for (int port : List.of(TestNode.DATABASE_PORT, BGP_PORT)) {
+            assertThat(talks(control.namespace, wire, "198.18.1.254", port, "to no node"))
+                    .isTrue();
+        }
 
         for (TestNode node : List.of(home, control)) {
             String old = node.member().key();

@@ -25,6 +25,7 @@ import org.apache.pekko.actor.typed.Behavior;
 /** A network namespace as a node, with the real overlay and tunnel, and one pod in a namespace of its own. */
 final class TestNode {
     static final int CLEAR_PORT = 6443;
+    static final int DATABASE_PORT = 5432;
     private static final String OVERLAY = "troupe.vxlan";
 
     final String namespace;
@@ -122,6 +123,7 @@ final class TestNode {
                 List.of(IpAddress.parse(addresses().getFirst())),
                 site,
                 Set.of(CLEAR_PORT),
+                Set.of(DATABASE_PORT),
                 new TunnelEnd.Pods(
                         "pods0",
                         OVERLAY,
@@ -134,7 +136,8 @@ final class TestNode {
 
     /** The first node is the control node. */
     Member member() {
-        return new Member("node-" + number, "", number == 1, addresses(), key, site.name(), site.externalEndpoint());
+        return new Member(
+                "node-" + number, "", number == 1, false, addresses(), key, site.name(), site.externalEndpoint());
     }
 
     /** Looks once, and publishes its key. */

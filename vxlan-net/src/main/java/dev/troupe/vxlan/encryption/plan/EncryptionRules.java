@@ -18,10 +18,14 @@ public final class EncryptionRules {
     /** Its family and name. */
     public static final String TABLE = "inet troupe_encryption";
 
+    private static final int BGP_PORT = 179;
+
     /**
      * The chains follow the translation of destinations, and precede masquerading, which would find no address on the
      * device. A reply from a clear port takes the way of its request. VXLAN chooses its source port by a hash, which
      * may be WireGuard's; its VNI follows 12 bytes of headers. WireGuard's own packets must not loop through its device.
+     * Peers would drop a reply from a further address of this node in the tunnel. The database and routers (BGP, and BFD at
+     * port 3784) must stay within reach if a worker in another site has the same address.
      */
     private static final String CHAINS = """
               chain steer {
@@ -38,7 +42,7 @@ public final class EncryptionRules {
               }
               chain arriving {
                 type filter hook prerouting priority 0; policy accept;
-                iifname "DEVICE" ct mark set ct mark or MARK
+                iifname { "DEVICE", "OVERLAY" } ct mark set ct mark or MARK
                 iifname { "DEVICE", "BRIDGE", "OVERLAY" } goto steer
                 ct status dnat goto steer
               }
@@ -52,8 +56,12 @@ public final class EncryptionRules {
                 udp sport PORT oifname "DEVICE" counter drop
                 udp sport PORT accept
                 icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert, nd-router-advert, nd-redirect } accept
-                ct status dnat goto steer
                 ct mark and MARK != 0 goto steer
+                ct direction reply ct original ip daddr != @own4 accept
+                ct direction reply ct original ip6 daddr != @own6 accept
+                ct status dnat goto steer
+                tcp dport @outside accept
+                udp dport 3784 accept
                 tcp sport @clear accept
                 tcp dport @clear ip daddr @direct4 accept
                 tcp dport @clear ip6 daddr @direct6 accept
@@ -80,10 +88,11 @@ public final class EncryptionRules {
     /** Replaces the table, in one transaction. */
     public static String of(TunnelEnd own, Mesh mesh) {
         StringBuilder script = new StringBuilder(remove()).append("table " + TABLE + " {\n");
-        script.append(set("clear", "inet_service", new TreeSet<>(own.clearPorts())));
+        script.append(portsWithBgp("clear", own.clearPorts())).append(portsWithBgp("outside", own.databasePorts()));
         for (IpFamily family : IpFamily.values()) {
             String version = family == IpFamily.V4 ? "4" : "6";
             String type = "ipv" + version + "_addr";
+            script.append(set("own" + version, type, only(family, own.addresses())));
             script.append(set("nodes" + version, type, only(family, mesh.addresses())));
             script.append(set("direct" + version, type, only(family, mesh.direct())));
         }
@@ -111,6 +120,12 @@ public final class EncryptionRules {
     private static String source(TunnelEnd own, IpAddress address) {
         return "oifname \"%s\" meta nfproto %s snat %s to %s"
                 .formatted(own.device(), address.isV4() ? "ipv4" : "ipv6", header(address), address);
+    }
+
+    private static String portsWithBgp(String name, Collection<Integer> ports) {
+        TreeSet<Integer> all = new TreeSet<>(ports);
+        all.add(BGP_PORT);
+        return set(name, "inet_service", all);
     }
 
     private static String header(IpAddress address) {

@@ -16,6 +16,7 @@ import java.util.Map;
  *
  * @param created when the Node was created
  * @param control whether it is a control node, which a worker cannot claim
+ * @param down whether it is a control node that is not Ready, or whose tunnel has failed
  * @param addresses its internal addresses, which are also those inside of the tunnel
  * @param key its public key; empty if it has none yet
  */
@@ -23,14 +24,16 @@ public record Member(
         String node,
         String created,
         boolean control,
+        boolean down,
         List<String> addresses,
         String key,
         String site,
         String externalEndpoint) {
 
-    /** The oldest node first. */
-    static final Comparator<Member> BY_AGE =
-            Comparator.comparing(Member::created).thenComparing(Member::node);
+    /** Control nodes first, and then the oldest. */
+    static final Comparator<Member> BY_RANK = Comparator.comparing((Member member) -> !member.control())
+            .thenComparing(Member::created)
+            .thenComparing(Member::node);
 
     public Member {
         addresses = List.copyOf(addresses);
@@ -38,10 +41,14 @@ public record Member(
 
     public static Member of(NodeView node) {
         ObjectMetaView metadata = node.metadata();
+        boolean control = metadata.labels().containsKey(NodeKeys.CONTROL_LABEL);
+        boolean works = node.status().isReady()
+                && !node.status().condition(EncryptionKeys.CONDITION).isFalse();
         return new Member(
                 metadata.name(),
                 metadata.creationTimestampText(),
-                metadata.labels().containsKey(NodeKeys.CONTROL_LABEL),
+                control,
+                control && !works,
                 node.status().internalIPs(),
                 metadata.annotation(EncryptionKeys.PUBLIC_KEY),
                 metadata.annotation(EncryptionKeys.SITE),

@@ -8,6 +8,7 @@ import dev.troupe.protocol.network.NodeSite;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
  *
  * @param addresses of all other nodes, also of those without a key: no packet goes to them in the clear
  * @param direct those that this node could reach without the tunnel
- * @param links the peers of the WireGuard device, the oldest first
+ * @param links the peers of the WireGuard device
  * @param problems names of nodes that cannot be reached, with the reason
  */
 public record Mesh(
@@ -45,12 +46,12 @@ public record Mesh(
 
     private record Keyed(Member member, NodeSite site, List<IpAddress> addresses) {}
 
-    /** If two nodes claim the same address or key, the older one gets it. */
+    /** If two nodes claim the same address or key, a control node gets it, or else the older one. */
     public static Mesh of(TunnelEnd own, Collection<Member> members) {
         Mesh mesh = new Mesh(new TreeSet<>(), new TreeSet<>(), new ArrayList<>(), new TreeMap<>());
         List<Keyed> keyed = new ArrayList<>();
         Set<String> keys = new HashSet<>();
-        for (Member member : members.stream().sorted(Member.BY_AGE).toList()) {
+        for (Member member : members.stream().sorted(Member.BY_RANK).toList()) {
             if (member.node().equals(own.node())) {
                 keys.add(member.key());
                 continue;
@@ -99,7 +100,7 @@ public record Mesh(
         }
     }
 
-    /** Both ends choose the same relay, because both know the same nodes. */
+    /** The relay is the oldest control node that works. Both ends choose the same, because both know the same nodes. */
     private void link(TunnelEnd own, List<Keyed> keyed) {
         Map<Keyed, List<IpAddress>> allowed = new LinkedHashMap<>();
         keyed.stream()
@@ -110,6 +111,8 @@ public record Mesh(
                 allowed.entrySet().stream()
                         .filter(relay -> relay.getKey().member().control()
                                 && meet(relay.getKey().site(), peer.site()))
+                        .sorted(Comparator.comparing(
+                                relay -> relay.getKey().member().down()))
                         .findFirst()
                         .ifPresentOrElse(
                                 relay -> relay.getValue().addAll(peer.addresses()),

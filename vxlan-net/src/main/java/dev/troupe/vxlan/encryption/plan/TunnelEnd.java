@@ -21,6 +21,7 @@ import java.util.Set;
  * @param underlayMtuBytes its largest packet
  * @param addresses the node's own, at most one of each family; VXLAN uses the first
  * @param clearPorts TCP ports that nodes must reach without the tunnel, because it depends on them
+ * @param databasePorts TCP ports that this node reaches without the tunnel at any address
  */
 public record TunnelEnd(
         String node,
@@ -31,6 +32,7 @@ public record TunnelEnd(
         List<IpAddress> addresses,
         NodeSite site,
         Set<Integer> clearPorts,
+        Set<Integer> databasePorts,
         Pods pods) {
 
     /** WireGuard's overhead over IPv6. It counts for IPv4 too, because a peer's endpoint can be of either family. */
@@ -68,6 +70,7 @@ public record TunnelEnd(
     public TunnelEnd {
         addresses = List.copyOf(addresses);
         clearPorts = Set.copyOf(clearPorts);
+        databasePorts = Set.copyOf(databasePorts);
     }
 
     /**
@@ -93,7 +96,8 @@ public record TunnelEnd(
                 .flatMap(member -> member.tunnelAddresses().stream())
                 .filter(address -> address(IpFamily.of(address)).isEmpty())
                 .forEach(all::add);
-        return new TunnelEnd(node, device, udpPort, underlay, underlayMtuBytes, all, site, clearPorts, pods);
+        return new TunnelEnd(
+                node, device, udpPort, underlay, underlayMtuBytes, all, site, clearPorts, databasePorts, pods);
     }
 
     /**

@@ -2,9 +2,16 @@ package dev.troupe.vxlan.encryption.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.Json;
+import dev.troupe.api.view.ConditionView;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.network.NodeSite;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.testkit.Builders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -34,11 +41,13 @@ class EncryptionPlansTest {
                 List.of(IpAddress.parse("192.0.2.100")),
                 site,
                 Set.of(6443),
+                Set.of(),
                 new TunnelEnd.Pods("pods0", "troupe.vxlan", 4242, 4789, IpNetwork.parse("10.17.1.0/24"), ranges, 1370));
     }
 
     private static Member member(int number, String address, String key, String site, String endpoint) {
-        return new Member("n" + number, "2026-01-0" + number, number == 1, List.of(address), key, site, endpoint);
+        return new Member(
+                "n" + number, "2026-01-0" + number, number == 1, false, List.of(address), key, site, endpoint);
     }
 
     private static Member member(int number, String site, String endpoint) {
@@ -89,6 +98,63 @@ class EncryptionPlansTest {
         assertThat(mesh.direct()).map(IpAddress::toString).containsExactly("192.0.2.2", "192.0.2.4");
         assertThat(Mesh.of(own(HOME), others.subList(1, 4)).problems())
                 .isEqualTo(Map.of("n3", "both are behind NAT, and no control node can relay"));
+    }
+
+    private static NodeView control(int number, String ready, String tunnel) {
+        ObjectNode node = Builders.node("c" + number)
+                .label(NodeKeys.CONTROL_LABEL, "")
+                .annotation(EncryptionKeys.PUBLIC_KEY, key(number))
+                .tree();
+        node.withObject("/metadata").put("creationTimestamp", "2026-02-0" + number + "T00:00:00Z");
+        node.set("status", Json.read("""
+                {"addresses": [{"type": "InternalIP", "address": "192.0.2.%d"}],
+                 "conditions": [{"type": "Ready", "status": "%s"}, {"type": "NetworkEncrypted", "status": "%s"}]}
+                """.formatted(number, ready, tunnel)));
+        return NodeView.of(node);
+    }
+
+    private static List<String> relays(NodeView first, NodeView second) {
+        return Mesh.of(own(HOME), List.of(Member.of(second), Member.of(first), member(3, "office", "")))
+                .links()
+                .stream()
+                .filter(link -> link.allowed().contains(IpAddress.parse("192.0.2.3")))
+                .map(Mesh.Link::node)
+                .toList();
+    }
+
+    @Test
+    void theRelayIsTheOldestControlNodeThatWorks() {
+        NodeView working = control(2, "True", "True");
+        assertThat(relays(control(1, "True", "True"), working)).containsExactly("c1");
+        assertThat(relays(control(1, "Unknown", "True"), working)).containsExactly("c2");
+        assertThat(relays(control(1, "True", "False"), working)).containsExactly("c2");
+        assertThat(relays(control(1, "False", "True"), control(2, "Unknown", "True")))
+                .containsExactly("c1");
+    }
+
+    @Test
+    void anOlderWorkerGetsNoAddressOfAControlNode() {
+        Member worker = member(2, "192.0.2.1", key(2), "", "");
+        assertThat(Mesh.of(own(HOME), List.of(worker, Member.of(control(1, "True", "True"))))
+                        .problems())
+                .containsOnlyKeys("n2");
+    }
+
+    @Test
+    void passingTroubleIsNotWrittenAndNothingInALoop() {
+        ReportPace pace = new ReportPace();
+        ConditionView present = control(1, "True", "True").status().condition(EncryptionKeys.CONDITION);
+        TunnelReport silent = new TunnelReport(true, "PeersUnreachable", "n2");
+        assertThat(pace.isDue(silent, present, NOW)).isFalse();
+        assertThat(pace.isDue(silent, present, NOW.plusSeconds(9))).isFalse();
+        assertThat(pace.isDue(silent, present, NOW.plusSeconds(10))).isTrue();
+        assertThat(pace.isDue(TunnelReport.failed("no wg"), present, NOW.plusSeconds(10)))
+                .isTrue();
+
+        assertThat(pace.mayWrite("key", NOW)).isTrue();
+        assertThat(pace.mayWrite("key", NOW.plusSeconds(1))).isFalse();
+        assertThat(pace.mayWrite("next key", NOW.plusSeconds(1))).isTrue();
+        assertThat(pace.mayWrite("key", NOW.plusSeconds(5))).isTrue();
     }
 
     @Test
