@@ -80,6 +80,9 @@ final class NodeFeedStream {
     private final List<ChangeFeed.Subscription> subscriptions = new ArrayList<>();
     private volatile boolean closed;
     private int synced;
+    /** The needs of all Gateways reflect the classes and grants up to this revision. */
+    private long gatewaysCheckedAt = -1;
+
     private long headTimer = -1;
 
     /**
@@ -274,14 +277,17 @@ final class NodeFeedStream {
         appendNeeds(out, ResourceKey.clusterScoped(Resources.NODES, node), BgpPeers.secretsOf(node, feed));
     }
 
-    /** A class or a grant can change what any Gateway may use. */
+    /** A class or a grant can change what any Gateway may use. One look at all of them covers the changes that wait. */
     private void appendGateway(Buffer out, Change change) {
         ResourceKey changed = change.object().key();
-        List<ResourceKey> gateways = changed.resource().equals(Gateways.GATEWAYS)
-                ? List.of(changed)
-                : feed.list(FeedFilter.of(Gateways.GATEWAYS)).objects().stream()
-                        .map(StoredObject::key)
-                        .toList();
+        List<ResourceKey> gateways = List.of();
+        if (changed.resource().equals(Gateways.GATEWAYS)) {
+            gateways = List.of(changed);
+        } else if (change.revision() > gatewaysCheckedAt) {
+            ChangeFeed.Listing all = feed.list(FeedFilter.of(Gateways.GATEWAYS));
+            gatewaysCheckedAt = all.revision();
+            gateways = all.objects().stream().map(StoredObject::key).toList();
+        }
         for (ResourceKey key : gateways) {
             appendNeeds(
                     out,

@@ -73,6 +73,8 @@ public final class RequestTrailers {
      */
     static void end(HttpServerRequest front, HttpClientRequest back) {
         List<Map.Entry<String, String>> fields = allowed(front);
+        // Nor may a trailer replace a header, which the proxy may have set.
+        fields.removeIf(field -> back.headers().contains(field.getKey()));
         if (fields.isEmpty()) {
             back.end();
         } else if (back.connection() instanceof Http2Connection connection) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class TrailersAndLinesTest extends ReverseProxyFixture {
     private static final String POST =
-            "POST / HTTP/1.1\r\nHost: shop\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nhi\r\n0\r\n";
+            "POST / HTTP/1.1\r\nHost: shop\r\nX-User: guest\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nhi\r\n0\r\n";
 
     /** Notes what follows the head of each request. */
     private RawServer reader() throws IOException {
@@ -30,7 +30,7 @@ final class TrailersAndLinesTest extends ReverseProxyFixture {
 
     private void postTwice() throws Exception {
         try (Socket socket = connect()) {
-            for (String trailers : List.of("x-sum: 7\r\nX-Forwarded-For: 192.0.2.1\r\nHost: other\r\n", "")) {
+            for (String trailers : List.of("x-sum: 7\r\nX-Forwarded-For: 192.0.2.1\r\nHost: other\r\nX-User: root\r\n", "")) {
                 socket.getOutputStream().write(RawServer.bytes(POST + trailers + "\r\n"));
                 assertThat(RawServer.head(socket.getInputStream())).startsWith("HTTP/1.1 200");
                 assertThat(socket.getInputStream().readNBytes(2)).asString().isEqualTo("ok");

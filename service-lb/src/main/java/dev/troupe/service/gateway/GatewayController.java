@@ -86,8 +86,8 @@ public final class GatewayController implements Reconciler<String> {
             watchesAll = true;
             filters.add(FeedFilter.of(Resources.NODES));
             filters.add(
-                    FeedFilter.of(Resources.SERVICES).matching(each -> isManaged(each) || inputs.isNamed(each.key())));
-            filters.add(FeedFilter.of(Resources.ENDPOINT_SLICES).matching(GatewayController::isManaged));
+                    FeedFilter.of(Resources.SERVICES).matching(each -> GatewayService.isManaged(each) || inputs.isNamed(each.key())));
+            filters.add(FeedFilter.of(Resources.ENDPOINT_SLICES).matching(GatewayService::isManaged));
             Stream.of(Resources.SECRETS, Resources.NAMESPACES, Resources.CONFIG_MAPS)
                     .map(inputs::named)
                     .forEach(filters::add);
@@ -98,10 +98,6 @@ public final class GatewayController implements Reconciler<String> {
     @Override
     public boolean watchesMore() {
         return inUse && !watchesAll;
-    }
-
-    private static boolean isManaged(StoredObject object) {
-        return GatewayService.MANAGER.equals(object.header().labels().get(GatewayService.MANAGER_LABEL));
     }
 
     @Override
@@ -117,7 +113,7 @@ public final class GatewayController implements Reconciler<String> {
                 }
             }
             case Resources.SERVICES, Resources.ENDPOINT_SLICES -> {
-                if (gone || !isManaged(object)) {
+                if (gone || !GatewayService.isManaged(object)) {
                     managed.remove(object.key());
                 } else {
                     managed.put(object.key(), object);
@@ -141,29 +137,41 @@ public final class GatewayController implements Reconciler<String> {
                 .forEach((route, parents) -> writes.add(status(route, GatewayStatus.ofRoute(route, parents, now))));
         ProxyPorts stored = ProxyPorts.read(inputs);
         ProxyPorts ports = stored.allocate(plan);
-        if (!ports.equals(stored)) {
-            // Nothing may lead to a port before it is stored. The change of the ConfigMap starts the next round.
-            writes.add(store(ports));
-        }
-        Set<ResourceKey> wanted = new HashSet<>();
-        for (Gateway gateway : plan.gateways()) {
-            if (ports.equals(stored)) {
+        if (ports.equals(stored)) {
+            Set<ResourceKey> wanted = new HashSet<>();
+            for (Gateway gateway : plan.gateways()) {
                 GatewayStatus.Reach reach = expose(gateway, ports, wanted, writes, now);
                 writes.add(
                         status(gateway.object(), GatewayStatus.ofGateway(gateway, reach, ports, nodes.values(), now)));
             }
-        }
-        if (ports.equals(stored)) {
             refusals.keySet().retainAll(wanted);
+            inputs.all(Gateways.GATEWAYS).stream()
+                    .filter(this::keepsService)
+                    .forEach(gateway -> wanted.add(GatewayService.key(gateway.key())));
             managed.values().stream()
                     .filter(each ->
                             !wanted.contains(each.key()) && !each.header().terminating())
                     .filter(each -> !each.metadata().ownerReferences().isEmpty())
                     .forEach(each -> writes.add(ReconcileResult.of(
                             writer.delete(each.key(), each.header().uid()))));
+        } else {
+            // Nothing may lead to a port before it is stored. The change of the ConfigMap starts the next round.
+            writes.add(store(ports));
         }
         inputs.forgetOthers();
         return ReconcileResult.all(writes);
+    }
+
+    /** A Gateway must not lose its addresses while its spec has a mistake or its class is missing. */
+    private boolean keepsService(StoredObject gateway) {
+        String name = Gateways.className(gateway);
+        return managed.get(GatewayService.key(gateway.key())) instanceof StoredObject service
+                && GatewayService.isOwner(gateway, service)
+                && (name.isEmpty()
+                        || parts.feed()
+                                .find(ResourceKey.clusterScoped(Gateways.CLASSES, name))
+                                .map(Gateways::isOurs)
+                                .orElse(true));
     }
 
     private CompletionStage<ReconcileResult> defaultClass() {

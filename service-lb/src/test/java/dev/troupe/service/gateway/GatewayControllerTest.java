@@ -10,6 +10,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.service.gateway.plan.ProxyPorts;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,64 @@ final class GatewayControllerTest {
                         .asInt())
                 .isBetween(28_000, 29_999));
         return cluster.at("Service", service, "/spec/ports/0/targetPort").asInt();
+    }
+
+    /** Lets the node report that it serves a Gateway's port 80 on one of its own. */
+    private void listen(String gateway, int port) {
+        String user = cluster.at("Gateway", gateway, "/metadata/uid").asText() + ".80.http";
+        cluster.objects.edit(
+                GatewayCluster.NODE,
+                node -> node.withObject("/metadata/annotations")
+                        .put(ProxyPorts.OPEN, "1:0," + port + ':' + Integer.toHexString(user.hashCode())));
+    }
+
+    @Test
+    void sendsNobodyToANodeThatStillServesAnotherGatewayOnThePort() {
+        cluster.gateway("shop/web", HTTP);
+        int port = nodePort("shop/gateway-web");
+        listen("shop/web", port);
+        cluster.awaitConditions("Gateway", "shop/web", "/listeners/0", "Programmed=True/Programmed");
+        cluster.gateway("bank/web", HTTP);
+        nodePort("bank/gateway-web");
+        String heir = cluster.at("Gateway", "bank/web", "/metadata/uid").asText() + ".80.http";
+        cluster.objects.edit(Gateways.PORTS, map -> map.putObject("data").put(heir, Integer.toString(port)));
+        eventually(() -> assertThat(cluster.at("Gateway", "bank/web", "/status/listeners/0/conditions/2/message").asText())
+                .startsWith("No ready node listens on port " + port));
+        eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).isEmpty());
+    }
+
+    @Test
+    void keepsItsServiceUntilAnotherControllerHasTheGateway() {
+        cluster.gateway("shop/web", HTTP);
+        listen("shop/web", nodePort("shop/gateway-web"));
+        String uid = cluster.at("Service", "shop/gateway-web", "/metadata/uid").asText();
+        for (String mistake : List.of("'troupe', listeners: [{name: 'http', port: 80, protocol: 'HTPP'}]", "'other'")) {
+            eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).hasSize(1));
+            cluster.put("Gateway", "shop/web", "spec: {gatewayClassName: " + mistake + '}');
+            eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).isEmpty());
+            cluster.gateway("shop/web", HTTP);
+            cluster.awaitConditions("Gateway", "shop/web", "/listeners/0", "Programmed=True/Programmed");
+            assertThat(cluster.at("Service", "shop/gateway-web", "/metadata/uid").asText()).isEqualTo(uid);
+        }
+        cluster.put("GatewayClass", "other", "spec: {controllerName: 'example.com/other'}");
+        cluster.put("Gateway", "shop/web", "spec: {gatewayClassName: 'other'}");
+        eventually(() -> assertThat(cluster.objects.committed(Resources.SERVICES)).isEmpty());
+    }
+
+    @Test
+    void refusesRulesThatWouldHarmOtherGateways() {
+        cluster.gateway("shop/web", HTTP);
+        nodePort("shop/gateway-web");
+        cluster.put("HTTPRoute", "shop/bad", """
+                spec: {parentRefs: [{name: 'web'}], rules: [{backendRefs: [{name: 'gateway-web', port: 80}]},
+                  {matches: [{path: {type: 'RegularExpression', value: '((a{1000}){1000}){1000}'}}]},
+                  {filters: [{type: 'RequestHeaderModifier', requestHeaderModifier: {set: [{name: 'A', value: 'b\\u010aC: d'}]}}]}]}""");
+        cluster.awaitConditions("HTTPRoute", "shop/bad", "/parents/0", "ResolvedRefs=False/InvalidKind");
+        assertThat(cluster.at("HTTPRoute", "shop/bad", "/status").findValuesAsText("message"))
+                .contains(
+                        "The Service shop/gateway-web belongs to a Gateway",
+                        "Dropped Rule 1: the regular expression is too large; "
+                                + "Dropped Rule 2: the value of the header A is not printable ASCII");
     }
 
     @Test
@@ -71,9 +130,7 @@ final class GatewayControllerTest {
                 "Service",
                 "shop/gateway-web",
                 "status: {loadBalancer: {ingress: [{ip: '192.0.2.80'}, {ip: '2001:db8::80'}]}}");
-        cluster.objects.edit(
-                GatewayCluster.NODE,
-                node -> Json.child(Json.child(node, "metadata"), "annotations").put(ProxyPorts.OPEN, "1," + port));
+        listen("shop/web", port);
         cluster.awaitConditions("Gateway", "shop/web", "", "Programmed=True/Programmed");
         assertThat(cluster.at("Gateway", "shop/web", "/status/addresses").findValuesAsText("value"))
                 .containsExactly("192.0.2.80", "2001:db8::80");

@@ -38,6 +38,12 @@ public final class Gateways {
 
     private Gateways() {}
 
+    /** Finds the ReferenceGrants of a namespace. */
+    @FunctionalInterface
+    public interface Grants {
+        List<StoredObject> in(String namespace);
+    }
+
     /** Whether Troupe serves the Gateways of this class. */
     public static boolean isOurs(StoredObject gatewayClass) {
         return Json.text(gatewayClass.view().path("spec"), "controllerName").equals(CONTROLLER);
@@ -64,12 +70,8 @@ public final class Gateways {
                 : Optional.empty();
     }
 
-    /**
-     * Whether an object may refer to one of the core group: in its own namespace, or with a ReferenceGrant.
-     *
-     * @param grants of any namespaces
-     */
-    public static boolean mayRefer(StoredObject from, String toKind, ResourceKey to, List<StoredObject> grants) {
+    /** Whether an object may refer to one of the core group: in its own namespace, or with a ReferenceGrant. */
+    public static boolean mayRefer(StoredObject from, String toKind, ResourceKey to, Grants grants) {
         String namespace = from.key().namespace();
         Predicate<JsonNode> isSource = source -> Json.text(source, "group").equals(GROUP)
                 && Json.text(source, "kind").equals(from.kind())
@@ -78,8 +80,7 @@ public final class Gateways {
                 && Json.text(target, "kind").equals(toKind)
                 && target.path("name").asText(to.name()).equals(to.name());
         return namespace.equals(to.namespace())
-                || grants.stream()
-                        .filter(grant -> grant.key().namespace().equals(to.namespace()))
+                || grants.in(to.namespace()).stream()
                         .map(grant -> grant.view().path("spec"))
                         .anyMatch(spec -> spec.path("from").valueStream().anyMatch(isSource)
                                 && spec.path("to").valueStream().anyMatch(isTarget));
@@ -94,7 +95,7 @@ public final class Gateways {
                         .isEmpty()) {
             return Set.of();
         }
-        List<StoredObject> grants = feed.list(FeedFilter.of(GRANTS)).objects();
+        Grants grants = namespace -> feed.list(FeedFilter.of(GRANTS).inNamespace(namespace)).objects();
         Set<ResourceKey> needs = new HashSet<>(Set.of(PORTS));
         for (JsonNode listener : gateway.view().at("/spec/listeners")) {
             if (Json.text(listener, "protocol").equals("HTTPS")) {

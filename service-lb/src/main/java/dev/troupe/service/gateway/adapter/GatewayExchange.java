@@ -3,6 +3,7 @@ package dev.troupe.service.gateway.adapter;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
 import dev.troupe.httpproxy.ReverseProxy;
+import dev.troupe.service.gateway.plan.CorsFilter;
 import dev.troupe.service.gateway.plan.PortRoutes;
 import dev.troupe.service.gateway.plan.RouteFilter;
 import dev.troupe.service.gateway.plan.RouteRequest;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +31,7 @@ import org.slf4j.LoggerFactory;
 /** One request to a Gateway: finds its rule, applies the filters, and forwards it or answers with an error. */
 final class GatewayExchange {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayExchange.class);
+    private static final int NO_CONTENT = 204;
     private static final int NOT_FOUND = 404;
     private static final int MISDIRECTED = 421;
     private static final int INVALID = 500;
@@ -37,6 +40,7 @@ final class GatewayExchange {
     private final PortRoutes routes;
     private final BackendChooser backends;
     private final ReverseProxy relay;
+    private final Semaphore mirrorRoom;
     private final String host;
     private final String asked;
     private final RouteRequest compared;
@@ -44,8 +48,10 @@ final class GatewayExchange {
     private final List<ServiceBackendRef> mirrors = new ArrayList<>();
     private final List<RouteFilter.Headers> ofResponse = new ArrayList<>();
     private String path;
+    private boolean preflight;
 
-    GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendChooser backends, ReverseProxy relay) {
+    GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendChooser backends, ReverseProxy relay, Semaphore mirrorRoom) {
+        this.mirrorRoom = mirrorRoom;
         this.request = request;
         this.routes = routes;
         this.backends = backends;
@@ -80,7 +86,9 @@ final class GatewayExchange {
         if (redirect == null && target != null) {
             redirect = apply(target.filters(), found.prefix());
         }
-        if (redirect != null) {
+        if (preflight) {
+            end(request.response().setStatusCode(NO_CONTENT));
+        } else if (redirect != null) {
             redirect(redirect, found.prefix());
         } else if (target != null && target.service() instanceof ServiceBackendRef service) {
             backends.choose(service, request, headers, some -> forward(rule, spoken(some, rule)), this::answer);
@@ -96,6 +104,10 @@ final class GatewayExchange {
             switch (filter) {
                 case RouteFilter.Headers change when change.ofResponse() -> ofResponse.add(change);
                 case RouteFilter.Headers change -> change(change, headers);
+                case CorsFilter cors -> {
+                    ofResponse.add(cors.response(compared));
+                    preflight = CorsFilter.isPreflight(compared);
+                }
                 case RouteFilter.Redirect redirect -> found = redirect;
                 case RouteFilter.Rewrite(String hostname, RouteFilter.PathChange change) -> {
                     if (change.whole() != null || change.prefix() != null) {
@@ -127,10 +139,13 @@ final class GatewayExchange {
 
     private void redirect(RouteFilter.Redirect redirect, String prefix) {
         String target = withQuery(redirect.path().apply(asked, prefix));
-        HttpServerResponse response = request.resume()
-                .response()
+        end(request.response()
                 .setStatusCode(redirect.code())
-                .putHeader(HttpHeaders.LOCATION, redirect.location(routes.secure(), host, routes.port(), target));
+                .putHeader(HttpHeaders.LOCATION, redirect.location(routes.secure(), host, routes.port(), target)));
+    }
+
+    private void end(HttpServerResponse response) {
+        request.resume();
         ofResponse.forEach(change -> change(change, response.headers()));
         response.end();
     }
@@ -146,7 +161,7 @@ final class GatewayExchange {
                 failure -> IngressHandler.refuse(request, failure));
         HttpServerRequest front = mirrors.isEmpty() || ReverseProxy.asksForUpgrade(request)
                 ? request
-                : new MirroredRequest(request, body -> mirror(rule, passage, body));
+                : new MirroredRequest(request, mirrorRoom, body -> mirror(rule, passage, body));
         if (rule.timeout() instanceof Duration timeout) {
             relay.pass(front, passage, timeout);
         } else {

@@ -18,7 +18,6 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.KeyCertOptions;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 /** Listens on the ports that Gateways have on this node. One thread calls its methods. */
 public final class GatewayServer {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
+    /** For all bodies that are being collected for mirrors. */
+    private static final int MIRRORED_BYTES = 16 * 1024 * 1024;
 
     private final IngressSettings settings;
     private final GatewayCertificates certificates;
@@ -48,7 +50,7 @@ public final class GatewayServer {
 
     private volatile Map<Integer, PortRoutes> tables = Map.of();
 
-    private record Endpoint(String address, int port, boolean secure) {}
+    private record Endpoint(String address, int port, boolean secure, String claim) {}
 
     /** @param opened runs on any thread when a port has been opened */
     public GatewayServer(
@@ -65,12 +67,13 @@ public final class GatewayServer {
         BackendChooser chooser = new BackendChooser(
                 backends,
                 new ExternalNames(name -> List.of(), () -> address -> Optional.of("is not served"), Runnable::run));
+        Semaphore mirrorRoom = new Semaphore(MIRRORED_BYTES);
         FirstRequestGuard guard = new FirstRequestGuard(settings);
         this.vertx = EventLoops.start(settings.eventLoops(), guard);
         this.loops = IngressLoop.all((VertxInternal) vertx, settings, relay -> request -> {
             guard.begun(request);
             if (tables.get(request.localAddress().port()) instanceof PortRoutes routes) {
-                new GatewayExchange(request, routes, chooser, relay).begin();
+                new GatewayExchange(request, routes, chooser, relay, mirrorRoom).begin();
             } else {
                 request.connection().close();
             }
@@ -83,13 +86,23 @@ public final class GatewayServer {
      * @return the ports that are open on all addresses by now
      */
     public SortedSet<Integer> serve(Map<Integer, PortRoutes> wanted, Collection<String> addresses) {
+        // First, because a port may have passed to another Gateway, which must not get its connections.
+        ports.entrySet().removeIf(entry -> {
+            Endpoint endpoint = entry.getKey();
+            boolean stays = addresses.contains(endpoint.address())
+                    && wanted.get(endpoint.port()) instanceof PortRoutes routes
+                    && routes.claim().equals(endpoint.claim());
+            if (!stays) {
+                entry.getValue().rest();
+                loaded.remove(endpoint);
+            }
+            return !stays;
+        });
         tables = wanted;
-        Set<Endpoint> kept = new HashSet<>();
         SortedSet<Integer> open = new TreeSet<>(addresses.isEmpty() ? Set.of() : wanted.keySet());
         wanted.forEach((number, routes) -> {
             for (String address : addresses) {
-                Endpoint endpoint = new Endpoint(address, number, routes.secure());
-                kept.add(endpoint);
+                Endpoint endpoint = new Endpoint(address, number, routes.secure(), routes.claim());
                 HttpServer server = ports.computeIfAbsent(endpoint, this::open).server();
                 if (server == null) {
                     open.remove(number);
@@ -98,14 +111,6 @@ public final class GatewayServer {
                 }
             }
         });
-        ports.entrySet().removeIf(entry -> {
-            boolean unused = !kept.contains(entry.getKey());
-            if (unused) {
-                entry.getValue().rest();
-            }
-            return unused;
-        });
-        loaded.keySet().retainAll(kept);
         return open;
     }
 

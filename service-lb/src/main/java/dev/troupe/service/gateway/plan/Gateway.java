@@ -3,6 +3,7 @@ package dev.troupe.service.gateway.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,7 +21,7 @@ public final class Gateway {
     /** By the listener's name, the oldest first. */
     private final Map<String, Set<Route>> attached = new HashMap<>();
 
-    Gateway(StoredObject object, StoredObject gatewayClass, List<StoredObject> grants, GatewayInputs inputs) {
+    Gateway(StoredObject object, StoredObject gatewayClass, Gateways.Grants grants, GatewayInputs inputs) {
         this.object = object;
         this.listeners = object.view()
                 .at("/spec/listeners")

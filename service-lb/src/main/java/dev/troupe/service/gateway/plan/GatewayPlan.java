@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All that Troupe serves of Gateway API. The controller and every node compute it from the same objects. */
@@ -34,7 +35,9 @@ public final class GatewayPlan {
         inputs.all(Gateways.CLASSES).stream()
                 .filter(Gateways::isOurs)
                 .forEach(each -> classes.put(each.key().name(), each));
-        List<StoredObject> grants = inputs.all(Gateways.GRANTS);
+        Map<String, List<StoredObject>> granted = inputs.all(Gateways.GRANTS).stream()
+                .collect(Collectors.groupingBy(grant -> grant.key().namespace()));
+        Gateways.Grants grants = namespace -> granted.getOrDefault(namespace, List.of());
         for (StoredObject gateway : inputs.all(Gateways.GATEWAYS)) {
             if (classes.get(Gateways.className(gateway)) instanceof StoredObject its) {
                 gateways.put(
@@ -47,7 +50,7 @@ public final class GatewayPlan {
                 .forEach(route -> routes.put(route, attach(route, grants, inputs)));
     }
 
-    private List<Parent> attach(StoredObject object, List<StoredObject> grants, GatewayInputs inputs) {
+    private List<Parent> attach(StoredObject object, Gateways.Grants grants, GatewayInputs inputs) {
         List<Parent> parents = new ArrayList<>();
         Route route = null;
         for (JsonNode parent : object.view().at("/spec/parentRefs")) {
@@ -97,7 +100,7 @@ public final class GatewayPlan {
             for (List<Listener> listeners : gateway.ports().values()) {
                 int port = ports.of(gateway, listeners.getFirst());
                 if (port != 0 && listeners.stream().anyMatch(Listener::isValid)) {
-                    tables.put(port, new PortRoutes(gateway, listeners));
+                    tables.put(port, new PortRoutes(gateway, listeners, ports.claim(gateway, listeners.getFirst())));
                 }
             }
         }

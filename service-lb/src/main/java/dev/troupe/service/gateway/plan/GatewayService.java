@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** The Service that gives a Gateway its addresses, and the EndpointSlices that lead from it to the nodes' proxies. */
 public final class GatewayService {
     /** The label of both; its value is {@link #MANAGER}. */
-    public static final String MANAGER_LABEL = "endpointslice.kubernetes.io/managed-by";
+    private static final String MANAGER_LABEL = "endpointslice.kubernetes.io/managed-by";
 
-    public static final String MANAGER = "gateway.troupe.dev";
+    private static final String MANAGER = "gateway.troupe.dev";
 
     private static final String NAME_LABEL = Gateways.GROUP + "/gateway-name";
     /** The keys of labels and annotations that came from the Gateway, so that they can go with it. */
@@ -45,6 +45,11 @@ public final class GatewayService {
                     + Integer.toHexString(name.hashCode());
         }
         return new ResourceKey(Resources.SERVICES, gateway.namespace(), name);
+    }
+
+    /** Whether it is the Service of a Gateway, or one of its slices. */
+    public static boolean isManaged(StoredObject object) {
+        return MANAGER.equals(object.header().labels().get(MANAGER_LABEL));
     }
 
     public static boolean isOwner(StoredObject owner, StoredObject object) {
@@ -123,7 +128,7 @@ public final class GatewayService {
         gateway.ports().forEach((number, listeners) -> {
             int target = ports.of(gateway, listeners.getFirst());
             for (IpFamily family : IpFamily.values()) {
-                ArrayNode endpoints = endpoints(nodes, family, target);
+                ArrayNode endpoints = endpoints(nodes, family, ports.claim(gateway, listeners.getFirst()));
                 if (!endpoints.isEmpty()) {
                     String name = service.key().name()
                             + '.'
@@ -147,11 +152,11 @@ public final class GatewayService {
         return slices;
     }
 
-    private static ArrayNode endpoints(Collection<ProxyNode> nodes, IpFamily family, int port) {
+    private static ArrayNode endpoints(Collection<ProxyNode> nodes, IpFamily family, String claim) {
         ArrayNode endpoints = Json.array();
         for (ProxyNode node : nodes) {
             // A slice takes no more.
-            if (node.serves(port)
+            if (node.serves(claim)
                     && endpoints.size() < 1000
                     && node.addresses().get(family) instanceof String address) {
                 ObjectNode endpoint = endpoints.addObject().put("nodeName", node.name());

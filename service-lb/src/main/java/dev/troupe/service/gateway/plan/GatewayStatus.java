@@ -36,6 +36,7 @@ public final class GatewayStatus {
                     "HTTPRouteBackendProtocolWebSocket",
                     "HTTPRouteBackendRequestHeaderModification",
                     "HTTPRouteBackendTimeout",
+                    "HTTPRouteCORS",
                     "HTTPRouteDestinationPortMatching",
                     "HTTPRouteHostRewrite",
                     "HTTPRouteMethodMatching",
@@ -120,7 +121,7 @@ public final class GatewayStatus {
         ArrayNode listeners = status.putArray("listeners");
         List<Verdict> ofValid = new ArrayList<>();
         for (Listener listener : gateway.listeners()) {
-            Verdict programmed = programmed(gateway, listener, ports.of(gateway, listener), nodes);
+            Verdict programmed = programmed(gateway, listener, ports, nodes);
             if (listener.isValid()) {
                 ofValid.add(programmed);
             }
@@ -163,7 +164,9 @@ public final class GatewayStatus {
         return status;
     }
 
-    private static Verdict programmed(Gateway gateway, Listener listener, int port, Collection<ProxyNode> nodes) {
+    private static Verdict programmed(Gateway gateway, Listener listener, ProxyPorts ports, Collection<ProxyNode> nodes) {
+        int port = ports.of(gateway, listener);
+        String claim = ports.claim(gateway, listener);
         if (!gateway.accepted().holds() || !listener.isValid()) {
             return Verdict.no(Verdict.PROGRAMMED, "Invalid", "The listener or its Gateway is not valid");
         }
@@ -171,7 +174,7 @@ public final class GatewayStatus {
             return Verdict.no(
                     Verdict.PROGRAMMED, "Pending", "All " + ProxyPorts.COUNT + " ports for Gateways are in use");
         }
-        return nodes.stream().anyMatch(node -> node.serves(port))
+        return nodes.stream().anyMatch(node -> node.serves(claim))
                 ? Verdict.yes(Verdict.PROGRAMMED, "Nodes serve it on their port " + port)
                 : Verdict.no(
                         Verdict.PROGRAMMED,

@@ -34,7 +34,7 @@ public record Listener(
         Verdict resolved) {
     private static final List<String> KINDS = List.of("HTTPRoute", "GRPCRoute");
 
-    static Listener of(JsonNode spec, StoredObject gateway, List<StoredObject> grants, GatewayInputs inputs) {
+    static Listener of(JsonNode spec, StoredObject gateway, Gateways.Grants grants, GatewayInputs inputs) {
         boolean secure = Json.text(spec, "protocol").equals("HTTPS");
         List<Verdict> problems = new ArrayList<>();
         List<StoredObject> certificates = secure ? certificates(spec, gateway, grants, inputs, problems) : List.of();
@@ -117,7 +117,7 @@ public record Listener(
     private static List<StoredObject> certificates(
             JsonNode spec,
             StoredObject gateway,
-            List<StoredObject> grants,
+            Gateways.Grants grants,
             GatewayInputs inputs,
             List<Verdict> problems) {
         JsonNode references = spec.at("/tls/certificateRefs");

@@ -1,8 +1,6 @@
 package dev.troupe.service.gateway.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.troupe.api.Json;
 import dev.troupe.service.ingress.plan.RequestPath;
 import java.util.Comparator;
@@ -116,16 +114,11 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
         return all;
     }
 
-    /** RE2 needs linear time, so no route can stop the proxy for the others. */
     private static Predicate<String> text(String type, String value) {
-        try {
-            return switch (type) {
-                case "Exact" -> value::equals;
-                case "RegularExpression" -> Pattern.compile(value)::matches;
-                default -> throw new IllegalArgumentException("matches of the type " + type + " are not supported");
-            };
-        } catch (PatternSyntaxException invalid) {
-            throw new IllegalArgumentException("invalid regular expression: " + invalid.getDescription(), invalid);
-        }
+        return switch (type) {
+            case "Exact" -> value::equals;
+            case "RegularExpression" -> RouteRegex.compile(value)::matches;
+            default -> throw new IllegalArgumentException("matches of the type " + type + " are not supported");
+        };
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The routes of one port of a Gateway. Immutable. */
 public final class PortRoutes {
     private final Listener first;
+    private final String claim;
     private final Map<String, Hosts> listeners = new HashMap<>();
 
     private record Hosts(Listener listener, Map<String, List<Route.Entry>> entries) {}
@@ -20,7 +21,8 @@ public final class PortRoutes {
     public record Found(Rule rule, String prefix) {}
 
     /** @param all the listeners of the port; at least one is valid */
-    PortRoutes(Gateway gateway, List<Listener> all) {
+    PortRoutes(Gateway gateway, List<Listener> all, String claim) {
+        this.claim = claim;
         this.first = all.stream().filter(Listener::isValid).findFirst().orElseThrow();
         for (Listener listener : all) {
             // An invalid listener keeps its hosts from the others.
@@ -34,6 +36,11 @@ public final class PortRoutes {
             entries.values().forEach(some -> some.sort(Comparator.comparing(Route.Entry::match, Match.PRECEDENCE)));
             listeners.put(listener.hostname(), new Hosts(listener, entries));
         }
+    }
+
+    /** See {@link ProxyPorts#claim}. */
+    public String claim() {
+        return claim;
     }
 
     /** The port that clients use. */

@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * A node, as far as Gateways are concerned.
  *
  * @param addresses at most one of each family
- * @param ports on which it serves Gateways; none while it is not ready
+ * @param claims see {@link ProxyPorts#OPEN}; none while it is not ready
  */
-public record ProxyNode(String name, Map<IpFamily, String> addresses, Set<String> ports) {
+public record ProxyNode(String name, Map<IpFamily, String> addresses, Set<String> claims) {
 
     public static ProxyNode of(StoredObject node) {
         Map<IpFamily, String> addresses = new TreeMap<>();
@@ -25,7 +25,7 @@ public record ProxyNode(String name, Map<IpFamily, String> addresses, Set<String
         return new ProxyNode(node.key().name(), addresses, Set.copyOf(Arrays.asList(open.split(",", -1))));
     }
 
-    boolean serves(int port) {
-        return ports.contains(Integer.toString(port));
+    boolean serves(String claim) {
+        return claims.contains(claim);
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param numbers by the Gateway's uid, its port and its protocol
  */
 public record ProxyPorts(Map<String, Integer> numbers) {
-    /** The annotation of a Node with the ports on which it serves Gateways, separated by commas. */
+    /** The annotation of a Node with a {@link #claim} for each port on which it serves a Gateway, separated by commas. */
     public static final String OPEN = "troupe.dev/gateway-ports";
 
     /** Below the usual node ports and the kernel's ephemeral ports. */
@@ -26,10 +26,11 @@ public record ProxyPorts(Map<String, Integer> numbers) {
     /** Reads them from their ConfigMap. */
     public static ProxyPorts read(GatewayInputs inputs) {
         Map<String, Integer> numbers = new TreeMap<>();
+        Set<Integer> used = new HashSet<>();
         inputs.find(Gateways.PORTS)
                 .ifPresent(map -> map.view().path("data").properties().forEach(entry -> {
                     int number = entry.getValue().asInt();
-                    if (number > 0 && number <= 65_535) {
+                    if (number > 0 && number <= 65_535 && used.add(number)) {
                         numbers.put(entry.getKey(), number);
                     }
                 }));
@@ -45,10 +46,12 @@ public record ProxyPorts(Map<String, Integer> numbers) {
         return numbers.getOrDefault(key(gateway, listener), 0);
     }
 
-    /**
-     * Those that the plan needs. Each keeps its number. New ones are scattered, and take none that has just become free:
-     * a node that is behind still serves another Gateway there.
-     */
+    /** The number with a hash of its user: a node that is behind may still serve another Gateway there. */
+    String claim(Gateway gateway, Listener listener) {
+        return of(gateway, listener) + ":" + Integer.toHexString(key(gateway, listener).hashCode());
+    }
+
+    /** Those that the plan needs. Each keeps its number. New ones are scattered, and take none that has just become free. */
     public ProxyPorts allocate(GatewayPlan plan) {
         Map<String, Integer> next = new TreeMap<>();
         Set<Integer> used = new HashSet<>(numbers.values());

@@ -24,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 /** An HTTPRoute or a GRPCRoute, with its references resolved. */
 final class Route {
     private static final Pattern DURATION_PART = Pattern.compile("([0-9]{1,5})(ms|h|m|s)");
-    private static final Pattern HEADER_VALUE = Pattern.compile("[^\\x00-\\x08\\x0a-\\x1f\\x7f]*");
+    private static final Pattern HEADER_VALUE = Pattern.compile("[\\t -~]*");
+    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
     private static final Pattern PATH = Pattern.compile("[!-~]*");
     /** The proxy decides how a message is framed. */
     private static final Set<String> FRAMING = Set.of("content-length", "transfer-encoding", "connection", "upgrade");
 
     private final StoredObject object;
-    private final List<StoredObject> grants;
+    private final Gateways.Grants grants;
     private final GatewayInputs inputs;
     private final boolean grpc;
     private final List<Entry> entries = new ArrayList<>();
@@ -42,7 +43,7 @@ final class Route {
     /** A match with its rule. */
     record Entry(Match match, Rule rule) {}
 
-    Route(StoredObject object, List<StoredObject> grants, GatewayInputs inputs) {
+    Route(StoredObject object, Gateways.Grants grants, GatewayInputs inputs) {
         this.object = object;
         this.grants = grants;
         this.inputs = inputs;
@@ -169,6 +170,7 @@ final class Route {
                         filters.add(new RouteFilter.Mirror(target, share(filter.path("requestMirror"))));
                     }
                 }
+                case "CORS" -> filters.add(CorsFilter.of(filter.path("cors")));
                 case "ExtensionRef" -> {}
                 default -> throw new IllegalArgumentException("filters of the type " + type + " are not supported");
             }
@@ -203,13 +205,20 @@ final class Route {
         for (JsonNode header : headers) {
             String name = Json.text(header, "name");
             String value = Json.text(header, "value").strip();
+            requireToken(name);
             requireChangeable(name);
             if (!HEADER_VALUE.matches(value)) {
-                throw new IllegalArgumentException("the value of the header " + name + " has control characters");
+                throw new IllegalArgumentException("the value of the header " + name + " is not printable ASCII");
             }
             values.putIfAbsent(name, value);
         }
         return values;
+    }
+
+    static void requireToken(String name) {
+        if (!TOKEN.matches(name)) {
+            throw new IllegalArgumentException("the name of a header or method has characters that HTTP forbids");
+        }
     }
 
     private static void requireChangeable(String header) {
@@ -229,16 +238,20 @@ final class Route {
         if (!Gateways.mayRefer(object, "Service", key, grants)) {
             return unresolved("RefNotPermitted", "No ReferenceGrant allows the Service " + name);
         }
-        JsonNode service = inputs.find(key).map(StoredObject::view).orElse(null);
+        StoredObject service = inputs.find(key).orElse(null);
         int port = reference.path("port").asInt();
         if (service == null) {
             return unresolved("BackendNotFound", "The Service " + name + " does not exist");
         }
-        if (Json.text(service.path("spec"), "type").equals("ExternalName")) {
+        if (Json.text(service.view().path("spec"), "type").equals("ExternalName")) {
             // It could lead into a namespace that has granted nothing (CVE-2021-25740).
             return unresolved("InvalidKind", "The Service " + name + " has the type ExternalName");
         }
-        if (ServiceEndpoints.portName(service, port).isEmpty()) {
+        if (GatewayService.isManaged(service)) {
+            // A request that returns to the proxy would go round until it has taken the connections of all Gateways.
+            return unresolved("InvalidKind", "The Service " + name + " belongs to a Gateway");
+        }
+        if (ServiceEndpoints.portName(service.view(), port).isEmpty()) {
             return unresolved("BackendNotFound", "The Service " + name + " has no TCP port " + port);
         }
         services.add(key);

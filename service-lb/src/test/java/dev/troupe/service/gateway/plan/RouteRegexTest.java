@@ -1,0 +1,36 @@
+package dev.troupe.service.gateway.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class RouteRegexTest {
+    @Test
+    void takesWhatRoutesNeed() {
+        assertThat(RouteRegex.compile("(?i)/id/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+                        .matches("/ID/0123abcd-0000-1111-2222-0123456789AB"))
+                .isTrue();
+        assertThat(RouteRegex.compile("[a-zé]{1,63}(\\.[a-z]{1,63}){1,5}").matches("café.example"))
+                .isTrue();
+    }
+
+    @Test
+    void refusesWhatWouldStopANode() {
+        for (String text : List.of(
+                "(((a{255}){255}){255}){255}",
+                "(((a{255,}[(]){255,}[(]){255,}[(]){255,}",
+                "a{255}\\Q\\E{255}\\Q\\E{255}\\Q\\E{255}",
+                "a{0,1000}",
+                "a{99999999999}",
+                "(a?){255}(a?){9}",
+                "a?".repeat(2000),
+                "(".repeat(2000) + ")".repeat(2000),
+                "(?i)[\\x{1c80}]",
+                "(?si:\u1c80)",
+                "(")) {
+            assertThatIllegalArgumentException().as(text).isThrownBy(() -> RouteRegex.compile(text));
+        }
+    }
+}
