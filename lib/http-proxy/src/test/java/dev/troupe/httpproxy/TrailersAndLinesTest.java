@@ -30,7 +30,8 @@ final class TrailersAndLinesTest extends ReverseProxyFixture {
 
     private void postTwice() throws Exception {
         try (Socket socket = connect()) {
-            for (String trailers : List.of("x-sum: 7\r\nX-Forwarded-For: 192.0.2.1\r\nHost: other\r\nX-User: root\r\n", "")) {
+            for (String trailers :
+                    List.of("x-sum: 7\r\nX-Forwarded-For: 192.0.2.1\r\nHost: other\r\nX-User: root\r\n", "")) {
                 socket.getOutputStream().write(RawServer.bytes(POST + trailers + "\r\n"));
                 assertThat(RawServer.head(socket.getInputStream())).startsWith("HTTP/1.1 200");
                 assertThat(socket.getInputStream().readNBytes(2)).asString().isEqualTo("ok");

@@ -85,8 +85,8 @@ public final class GatewayController implements Reconciler<String> {
         if (inUse) {
             watchesAll = true;
             filters.add(FeedFilter.of(Resources.NODES));
-            filters.add(
-                    FeedFilter.of(Resources.SERVICES).matching(each -> GatewayService.isManaged(each) || inputs.isNamed(each.key())));
+            filters.add(FeedFilter.of(Resources.SERVICES)
+                    .matching(each -> GatewayService.isManaged(each) || inputs.isNamed(each.key())));
             filters.add(FeedFilter.of(Resources.ENDPOINT_SLICES).matching(GatewayService::isManaged));
             Stream.of(Resources.SECRETS, Resources.NAMESPACES, Resources.CONFIG_MAPS)
                     .map(inputs::named)

@@ -265,7 +265,9 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
 
     /** After a restart or with a new address, ports are closed for a moment; withdrawing them would make it longer. */
     private boolean isReopening(Set<String> told, Set<Integer> open) {
-        if (tables.entrySet().stream().noneMatch(port -> !open.contains(port.getKey()) && told.contains(port.getValue().claim()))) {
+        if (tables.entrySet().stream()
+                .noneMatch(port -> !open.contains(port.getKey())
+                        && told.contains(port.getValue().claim()))) {
             closedSince = null;
             return false;
         }
@@ -280,7 +282,10 @@ public final class GatewayProxy extends InformerBehavior<GatewayProxy.Command> {
 
     /** The controller sends clients only to nodes that name the port. */
     private void report(StoredObject self, Set<Integer> open) {
-        String ports = tables.entrySet().stream().filter(port -> open.contains(port.getKey())).map(port -> port.getValue().claim()).collect(Collectors.joining(","));
+        String ports = tables.entrySet().stream()
+                .filter(port -> open.contains(port.getKey()))
+                .map(port -> port.getValue().claim())
+                .collect(Collectors.joining(","));
         String told = self.metadata().annotation(ProxyPorts.OPEN);
         if (isReopening(Set.copyOf(List.of(told.split(",", -1))), open) || reporting || ports.equals(told)) {
             return;

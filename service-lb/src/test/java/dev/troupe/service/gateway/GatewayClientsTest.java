@@ -41,7 +41,8 @@ final class GatewayClientsTest {
         cluster.put("Service", "shop/pod", "spec: {ports: [{port: 80}]}");
         cluster.put("EndpointSlice", "shop/pod", """
                 metadata: {labels: {'kubernetes.io/service-name': 'pod'}}, addressType: 'IPv4', ports: [{port: %d}],
-                endpoints: [{addresses: ['127.0.0.1']}]""".formatted(done(pod.listen(0, LOCAL)).actualPort()));
+                endpoints: [{addresses: ['127.0.0.1']}]""".formatted(
+                        done(pod.listen(0, LOCAL)).actualPort()));
     }
 
     @AfterAll
@@ -56,20 +57,24 @@ final class GatewayClientsTest {
                 spec: {parentRefs: [{name: '%s'}], rules: [{backendRefs: [{name: 'pod', port: 80}], filters: [%s]}]}""".formatted(name, filters));
         cluster.gateway("shop/" + name, "{name: 'http', port: 80, protocol: 'HTTP'}");
         cluster.awaitConditions("Gateway", "shop/" + name, "/listeners/0", "Programmed=True/Programmed");
-        return cluster.at("Service", "shop/gateway-" + name, "/spec/ports/0/targetPort").asInt();
+        return cluster.at("Service", "shop/gateway-" + name, "/spec/ports/0/targetPort")
+                .asInt();
     }
 
     /** The code, and the headers of CORS without their common prefix. */
     private String cors(int port, HttpMethod method, String origin) throws Exception {
-        String[] headers = {"Origin", origin, "Access-Control-Request-Method", "PUT", "Access-Control-Request-Headers", "x-a"};
+        String[] headers = {
+            "Origin", origin, "Access-Control-Request-Method", "PUT", "Access-Control-Request-Headers", "x-a"
+        };
         Answer answer = send(client, to(port, "h/", headers).setMethod(method), "");
         assertThat(answer.headers().getAll("Vary")).containsExactly("Origin");
-        return answer.code() + " " + answer.headers().entries().stream()
-                .map(header -> header.getKey().toLowerCase(Locale.ROOT) + '=' + header.getValue())
-                .filter(header -> header.startsWith("access-control-"))
-                .map(header -> header.substring("access-control-".length()))
-                .sorted()
-                .toList();
+        return answer.code() + " "
+                + answer.headers().entries().stream()
+                        .map(header -> header.getKey().toLowerCase(Locale.ROOT) + '=' + header.getValue())
+                        .filter(header -> header.startsWith("access-control-"))
+                        .map(header -> header.substring("access-control-".length()))
+                        .sorted()
+                        .toList();
     }
 
     @Test
@@ -78,10 +83,12 @@ final class GatewayClientsTest {
                 {type: 'CORS', cors: {allowOrigins: ['http://a.example:80', 'https://*.b.example'], allowMethods: ['GET', 'PUT'],
                   allowHeaders: ['x-b'], exposeHeaders: ['x-c'], maxAge: 60}}""");
         assertThat(cors(port, HttpMethod.OPTIONS, "http://a.example"))
-                .isEqualTo("204 [allow-headers=x-b, allow-methods=GET, PUT, allow-origin=http://a.example, expose-headers=x-c, max-age=60]");
+                .isEqualTo(
+                        "204 [allow-headers=x-b, allow-methods=GET, PUT, allow-origin=http://a.example, expose-headers=x-c, max-age=60]");
         assertThat(cors(port, HttpMethod.GET, "https://x.y.b.example"))
                 .isEqualTo("200 [allow-origin=https://x.y.b.example, expose-headers=x-c]");
-        for (String other : List.of("https://a.example", "https://b.example", "https://xb.example", "https://x.b.example:8443", "null")) {
+        for (String other : List.of(
+                "https://a.example", "https://b.example", "https://xb.example", "https://x.b.example:8443", "null")) {
             assertThat(cors(port, HttpMethod.OPTIONS, other)).isEqualTo("204 []");
             assertThat(cors(port, HttpMethod.GET, other)).isEqualTo("200 []");
         }
@@ -93,7 +100,8 @@ final class GatewayClientsTest {
                 {type: 'CORS', cors: {allowOrigins: ['*'], allowMethods: ['*'], allowHeaders: ['*'], exposeHeaders: ['*'],
                   allowCredentials: true}}""");
         assertThat(cors(port, HttpMethod.OPTIONS, "https://a.example:1"))
-                .isEqualTo("204 [allow-credentials=true, allow-headers=x-a, allow-methods=PUT, allow-origin=https://a.example:1, max-age=5]");
+                .isEqualTo(
+                        "204 [allow-credentials=true, allow-headers=x-a, allow-methods=PUT, allow-origin=https://a.example:1, max-age=5]");
     }
 
     @Test
@@ -104,9 +112,13 @@ final class GatewayClientsTest {
         WebSocket socket = done(sockets.connect(port, LOCAL, "/"));
         String former = cluster.at("Gateway", "shop/former", "/metadata/uid").asText() + ".80.http";
         String heir = cluster.at("Gateway", "shop/heir", "/metadata/uid").asText() + ".80.http";
-        cluster.objects.edit(Gateways.PORTS, map -> map.withObject("/data").put(former, "" + other).put(heir, "" + port));
+        cluster.objects.edit(
+                Gateways.PORTS,
+                map -> map.withObject("/data").put(former, "" + other).put(heir, "" + port));
         eventually(() -> assertThat(socket.isClosed()).isTrue());
-        eventually(() -> assertThat(cluster.at("EndpointSlice", "shop/gateway-heir.80.ipv4", "/ports/0/port").asInt()).isEqualTo(port));
+        eventually(() -> assertThat(cluster.at("EndpointSlice", "shop/gateway-heir.80.ipv4", "/ports/0/port")
+                        .asInt())
+                .isEqualTo(port));
         assertThat(send(client, to(port, "h/"), "").body()).isEqualTo("/heir");
         done(sockets.close());
     }

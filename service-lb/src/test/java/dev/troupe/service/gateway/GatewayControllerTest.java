@@ -52,9 +52,11 @@ final class GatewayControllerTest {
         nodePort("bank/gateway-web");
         String heir = cluster.at("Gateway", "bank/web", "/metadata/uid").asText() + ".80.http";
         cluster.objects.edit(Gateways.PORTS, map -> map.putObject("data").put(heir, Integer.toString(port)));
-        eventually(() -> assertThat(cluster.at("Gateway", "bank/web", "/status/listeners/0/conditions/2/message").asText())
+        eventually(() -> assertThat(cluster.at("Gateway", "bank/web", "/status/listeners/0/conditions/2/message")
+                        .asText())
                 .startsWith("No ready node listens on port " + port));
-        eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).isEmpty());
+        eventually(() ->
+                assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).isEmpty());
     }
 
     @Test
@@ -63,16 +65,21 @@ final class GatewayControllerTest {
         listen("shop/web", nodePort("shop/gateway-web"));
         String uid = cluster.at("Service", "shop/gateway-web", "/metadata/uid").asText();
         for (String mistake : List.of("'troupe', listeners: [{name: 'http', port: 80, protocol: 'HTPP'}]", "'other'")) {
-            eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).hasSize(1));
+            eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES))
+                    .hasSize(1));
             cluster.put("Gateway", "shop/web", "spec: {gatewayClassName: " + mistake + '}');
-            eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES)).isEmpty());
+            eventually(() -> assertThat(cluster.objects.committed(Resources.ENDPOINT_SLICES))
+                    .isEmpty());
             cluster.gateway("shop/web", HTTP);
             cluster.awaitConditions("Gateway", "shop/web", "/listeners/0", "Programmed=True/Programmed");
-            assertThat(cluster.at("Service", "shop/gateway-web", "/metadata/uid").asText()).isEqualTo(uid);
+            assertThat(cluster.at("Service", "shop/gateway-web", "/metadata/uid")
+                            .asText())
+                    .isEqualTo(uid);
         }
         cluster.put("GatewayClass", "other", "spec: {controllerName: 'example.com/other'}");
         cluster.put("Gateway", "shop/web", "spec: {gatewayClassName: 'other'}");
-        eventually(() -> assertThat(cluster.objects.committed(Resources.SERVICES)).isEmpty());
+        eventually(
+                () -> assertThat(cluster.objects.committed(Resources.SERVICES)).isEmpty());
     }
 
     @Test

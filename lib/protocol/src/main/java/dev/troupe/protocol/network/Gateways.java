@@ -95,7 +95,8 @@ public final class Gateways {
                         .isEmpty()) {
             return Set.of();
         }
-        Grants grants = namespace -> feed.list(FeedFilter.of(GRANTS).inNamespace(namespace)).objects();
+        Grants grants = namespace ->
+                feed.list(FeedFilter.of(GRANTS).inNamespace(namespace)).objects();
         Set<ResourceKey> needs = new HashSet<>(Set.of(PORTS));
         for (JsonNode listener : gateway.view().at("/spec/listeners")) {
             if (Json.text(listener, "protocol").equals("HTTPS")) {

@@ -50,7 +50,12 @@ final class GatewayExchange {
     private String path;
     private boolean preflight;
 
-    GatewayExchange(HttpServerRequest request, PortRoutes routes, BackendChooser backends, ReverseProxy relay, Semaphore mirrorRoom) {
+    GatewayExchange(
+            HttpServerRequest request,
+            PortRoutes routes,
+            BackendChooser backends,
+            ReverseProxy relay,
+            Semaphore mirrorRoom) {
         this.mirrorRoom = mirrorRoom;
         this.request = request;
         this.routes = routes;

@@ -164,7 +164,8 @@ public final class GatewayStatus {
         return status;
     }
 
-    private static Verdict programmed(Gateway gateway, Listener listener, ProxyPorts ports, Collection<ProxyNode> nodes) {
+    private static Verdict programmed(
+            Gateway gateway, Listener listener, ProxyPorts ports, Collection<ProxyNode> nodes) {
         int port = ports.of(gateway, listener);
         String claim = ports.claim(gateway, listener);
         if (!gateway.accepted().holds() || !listener.isValid()) {

@@ -115,11 +115,7 @@ public record Listener(
     }
 
     private static List<StoredObject> certificates(
-            JsonNode spec,
-            StoredObject gateway,
-            Gateways.Grants grants,
-            GatewayInputs inputs,
-            List<Verdict> problems) {
+            JsonNode spec, StoredObject gateway, Gateways.Grants grants, GatewayInputs inputs, List<Verdict> problems) {
         JsonNode references = spec.at("/tls/certificateRefs");
         if (references.isEmpty()) {
             problems.add(invalid("The listener names no certificate"));

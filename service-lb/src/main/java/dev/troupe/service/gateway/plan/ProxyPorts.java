@@ -48,7 +48,8 @@ public record ProxyPorts(Map<String, Integer> numbers) {
 
     /** The number with a hash of its user: a node that is behind may still serve another Gateway there. */
     String claim(Gateway gateway, Listener listener) {
-        return of(gateway, listener) + ":" + Integer.toHexString(key(gateway, listener).hashCode());
+        return of(gateway, listener) + ":"
+                + Integer.toHexString(key(gateway, listener).hashCode());
     }
 
     /** Those that the plan needs. Each keeps its number. New ones are scattered, and take none that has just become free. */

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A filter of a rule or of a backend. */
-public sealed interface RouteFilter permits RouteFilter.Headers, RouteFilter.Rewrite, RouteFilter.Mirror, RouteFilter.Redirect, CorsFilter {
+public sealed interface RouteFilter
+        permits RouteFilter.Headers, RouteFilter.Rewrite, RouteFilter.Mirror, RouteFilter.Redirect, CorsFilter {
     /** Changes the headers of the response, or else of the request. */
     record Headers(boolean ofResponse, Map<String, String> set, Map<String, String> add, List<String> remove)
             implements RouteFilter {}

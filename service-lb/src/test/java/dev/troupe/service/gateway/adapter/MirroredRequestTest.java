@@ -33,7 +33,8 @@ final class MirroredRequestTest {
             int port = vertx.createHttpServer()
                     .requestHandler(request -> new MirroredRequest(request, room, body -> mirrored.add(body.toString()))
                             .handler(null)
-                            .endHandler(end -> vertx.runOnContext(later -> request.response().end())))
+                            .endHandler(end -> vertx.runOnContext(
+                                    later -> request.response().end())))
                     .listen(0, "127.0.0.1")
                     .await()
                     .actualPort();
