@@ -1,6 +1,7 @@
 package dev.troupe.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Authority;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
@@ -74,20 +75,27 @@ final class NodeAddresses {
                 : subnets.stream().anyMatch(subnet -> subnet.contains(address.get()));
     }
 
-    /** Throws 403 if a node reports a subnet or an address of another node. */
+    /** Throws 403 if a node reports a subnet or an address of another node, or a new address that is reserved. */
     void checkNode(String node, ResourceKey key, JsonNode object) {
         for (IpNetwork subnet : subnets(object)) {
             if (!admission.mayHavePods(node, subnet)) {
                 throw refused(node, key, subnet.toString(), "for its pods");
             }
         }
-        List<String> named = internal(object);
+        List<String> named = canonical(object);
         if (named.isEmpty()) {
             return;
         }
+        List<String> before = feed.find(key).map(own -> canonical(own.tree())).orElse(List.of());
+        for (String address : named) {
+            Optional<String> reservation = before.contains(address) ? Optional.empty() : admission.reservation(address);
+            if (reservation.isPresent()) {
+                throw refused(node, key, address, "its own: " + reservation.get());
+            }
+        }
         for (StoredObject other : feed.list(FeedFilter.of(Resources.NODES)).objects()) {
             if (!other.key().name().equals(node)) {
-                internal(other.tree()).stream()
+                canonical(other.tree()).stream()
                         .filter(named::contains)
                         .findFirst()
                         .ifPresent(taken -> {
@@ -137,6 +145,11 @@ final class NodeAddresses {
         Set<String> texts = new HashSet<>(Json.texts(spec.path("podCIDRs")));
         texts.add(Json.text(spec, "podCIDR"));
         return texts.stream().flatMap(text -> IpNetwork.read(text).stream()).toList();
+    }
+
+    /** An IPv6 address has many spellings. */
+    private static List<String> canonical(JsonNode node) {
+        return internal(node).stream().map(Authority::canonical).toList();
     }
 
     private static List<String> internal(JsonNode node) {

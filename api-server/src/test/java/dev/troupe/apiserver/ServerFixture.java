@@ -215,6 +215,11 @@ public final class ServerFixture implements AutoCloseable {
             public boolean mayHavePods(String node, IpNetwork addresses) {
                 return admission.mayHavePods(node, addresses);
             }
+
+            @Override
+            public Optional<String> reservation(String address) {
+                return admission.reservation(address);
+            }
         };
     }
 

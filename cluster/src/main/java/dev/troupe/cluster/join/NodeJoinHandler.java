@@ -25,6 +25,7 @@ import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.ClusterCidr;
+import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
@@ -177,6 +178,14 @@ public final class NodeJoinHandler implements NodeJoinService {
                         .flatMap(other -> IpNetwork.read(other.asNode().spec().podCIDR()).stream())
                         .map(network.current().podRanges().getFirst()::numberOf)
                         .noneMatch(part::equals);
+    }
+
+    /** Only nodes that encrypt send the packets for an address to whoever reports it. */
+    @Override
+    public Optional<String> reservation(String address) {
+        return network.current().encryption() == ClusterNetwork.Encryption.NONE
+                ? Optional.empty()
+                : reserved.refusal(address);
     }
 
     private static void checkForm(JoinRequest request) {

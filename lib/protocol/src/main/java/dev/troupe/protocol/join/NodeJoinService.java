@@ -4,6 +4,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.List;
+import java.util.Optional;
 
 /** Admits machines as nodes and issues their credentials. */
 public interface NodeJoinService {
@@ -35,6 +36,11 @@ public interface NodeJoinService {
      */
     default boolean mayHavePods(String node, IpNetwork addresses) {
         return true;
+    }
+
+    /** Why no worker may report this address as its own; empty if one may. Does not block. */
+    default Optional<String> reservation(String address) {
+        return Optional.empty();
     }
 
     /** Refuses all requests; for servers without a CA key and for tests. */
