@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.troupe.cli.local.ClusterState.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,5 +93,17 @@ class LocalNetworkTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(ClusterState.read(file)).contains(cluster);
+    }
+
+    @Test
+    void nodesOfAForkDivideTheRangeAsTheOriginal() {
+        LocalNetwork network = new LocalNetwork("fd17::/104", 24, "fd96::/108", "auto", 120);
+        NodeState node = new NodeState("a", "fd74:726f:7570:d509::b", 1, true, null);
+        ClusterState cluster =
+                new ClusterState("abcdef", UNDERLAY, true, "simulated", "embedded", List.of(node), network, false);
+
+        assertThat(new NodeConfiguration(new ClusterDirectory(folder), cluster, node, null).settings())
+                .containsEntry("troupe.joining.node-cidr-mask-size-ipv6", 120)
+                .containsEntry("troupe.machine.pod-subnet", "fd17::100/120");
     }
 }
