@@ -1,5 +1,7 @@
 package dev.troupe.server.settings;
 
+import dev.troupe.vxlan.adapter.MachineNetwork;
+import dev.troupe.api.IpNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.api.AddressRange;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
@@ -21,8 +23,9 @@ import java.util.stream.Stream;
  * The addresses and ports that Services share.
  *
  * @param network as the settings have it; the cluster may have gained a family since
+ * @param links the networks to which this node is attached now
  */
-public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePorts) {
+public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePorts, Supplier<List<IpNetwork>> links) {
     private static final int API = 1;
     private static final int DNS = 10;
 
@@ -36,7 +39,13 @@ public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePor
 
     public static ServiceNetworkConfig from(Config config) {
         return new ServiceNetworkConfig(
-                JoiningSettings.ranges(config), NodePortRange.parse(config.getString("troupe.services.node-ports")));
+                JoiningSettings.ranges(config), NodePortRange.parse(config.getString("troupe.services.node-ports")),
+ () -> links(config));
+    }
+
+    private static List<IpNetwork> links(Config config) {
+        String key = "troupe.machine.address";
+        return config.hasPath(key) ? MachineNetwork.linksOfDevice(config.getString(key)) : List.of();
     }
 
     /** The address of the API for pods. */
@@ -69,7 +78,7 @@ public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePor
 
     /** @param feed requested with the first write of a Service */
     public ServiceRanges clusterIps(Supplier<ChangeFeed> feed) {
-        return new ServiceRanges(network, feed);
+        return new ServiceRanges(network, links, feed);
     }
 
     /** @param context requested with the first claim */

@@ -23,12 +23,23 @@ public final class ServiceRanges {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(ServiceRanges.class), "service-ranges");
 
+    /** Unspecified, loopback, link-local and multicast addresses. */
+    private static final List<IpNetwork> SPECIAL = Stream.of(
+                    "0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4", "::/127", "fe80::/10", "ff00::/8")
+            .map(IpNetwork::parse)
+            .toList();
+
     private final ClusterNetwork settings;
+    private final Supplier<List<IpNetwork>> links;
     private final Supplier<ChangeFeed> feed;
 
-    /** @param feed requested with the first question */
-    public ServiceRanges(ClusterNetwork settings, Supplier<ChangeFeed> feed) {
+    /**
+     * @param links the networks to which this control node is attached
+     * @param feed requested with the first question
+     */
+    public ServiceRanges(ClusterNetwork settings, Supplier<List<IpNetwork>> links, Supplier<ChangeFeed> feed) {
         this.settings = settings;
+        this.links = links;
         this.feed = feed;
     }
 
@@ -53,11 +64,14 @@ public final class ServiceRanges {
 
     /** The ranges of a family from which Services get addresses, the cluster's own first. */
     List<ClusterIpRange> open(IpFamily family) {
+        ClusterNetwork cluster = network();
         Stream<IpNetwork> further = objects(Resources.SERVICE_CIDRS)
                 .map(StoredObject::tree)
                 .filter(ServiceCidr::isOpen)
-                .flatMap(range -> ServiceCidr.networks(range).stream());
-        return Stream.concat(own().networks().stream(), further)
+                .flatMap(range -> ServiceCidr.networks(range).stream())
+                // It may be older than the pod network of its family.
+                .filter(range -> cluster.pods().networks().stream().noneMatch(range::overlaps));
+        return Stream.concat(cluster.services().networks().stream(), further)
                 .filter(network -> IpFamily.of(network) == family)
                 .distinct()
                 .map(ClusterIpRange::new)
@@ -69,7 +83,7 @@ public final class ServiceRanges {
         return open(IpFamily.of(address)).stream().anyMatch(range -> range.contains(address));
     }
 
-    /** Why Services must not have the addresses of a network: their rules would take the packets of pods or nodes. */
+    /** Why Services must not have the addresses of a network: their rules would take the packets of pods, nodes or routers. */
     public Optional<String> conflict(IpNetwork network) {
         Stream<String> withPods = network().pods().networks().stream()
                 .filter(network::overlaps)
@@ -81,7 +95,15 @@ public final class ServiceRanges {
                                 .isPresent())
                         .map(address -> "must not contain the address " + address + " of the node "
                                 + node.key().name()));
-        return Stream.concat(withPods, withNodes).findFirst();
+        Stream<String> withSpecial = SPECIAL.stream()
+                .filter(network::overlaps)
+                .map(range -> "must not overlap the special addresses " + range);
+        Stream<String> withLinks = links.get().stream()
+                .filter(network::overlaps)
+                .map(range -> "must not overlap the network of the nodes " + range);
+        return Stream.of(withPods, withNodes, withSpecial, withLinks)
+                .flatMap(causes -> causes)
+                .findFirst();
     }
 
     private Stream<StoredObject> objects(String resource) {

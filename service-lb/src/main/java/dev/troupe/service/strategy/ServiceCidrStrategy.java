@@ -47,7 +47,13 @@ public final class ServiceCidrStrategy implements ResourceStrategy {
         for (int i = before == null ? 0 : ServiceCidr.networks(before).size(); i < networks.size(); i++) {
             IpNetwork added = networks.get(i);
             Path path = Path.SPEC.child("cidrs").index(i);
-            if (!ranges.own().networks().contains(added)) {
+            if (ranges.own().networks().contains(added)) {
+                continue;
+            }
+            if (before != null && ObjectMetaView.of(next).name().equals(ServiceCidrs.DEFAULT)) {
+                // It could never be corrected, and nodes take the cluster's own ranges from its network.
+                errors.invalid(path, added.toString(), "is not a range of the cluster; use troupe network add");
+            } else {
                 ranges.conflict(added).ifPresent(why -> errors.invalid(path, added.toString(), why));
             }
         }

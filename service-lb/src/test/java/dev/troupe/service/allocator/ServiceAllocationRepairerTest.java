@@ -39,7 +39,7 @@ class ServiceAllocationRepairerTest {
     @BeforeEach
     void begin() {
         new ServiceAllocator(
-                        new ServiceRanges(ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/28"), () -> cluster),
+                        new ServiceRanges(ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/28"), List::of, () -> cluster),
                         NODE_PORTS,
                         parts,
                         new Random(1))

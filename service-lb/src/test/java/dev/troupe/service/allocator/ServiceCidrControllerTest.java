@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.IpNetwork;
+import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.IpAddress;
@@ -41,7 +43,7 @@ class ServiceCidrControllerTest {
     private final InMemoryCluster cluster = new InMemoryCluster(clock, this::decide);
     private final Controller.Context parts = new Controller.Context(cluster, cluster, new RecordedEvents(), clock);
     private final ServiceRanges ranges =
-            new ServiceRanges(ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"), () -> cluster);
+            new ServiceRanges(ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"), () -> List.of(IpNetwork.parse("192.0.2.0/24")), () -> cluster);
 
     private WriteResponse decide(WriteRequest request, @Nullable StoredObject before) {
         String resource = request.key().resource();
@@ -65,6 +67,15 @@ class ServiceCidrControllerTest {
         return cluster.create((ObjectNode) Json.read("""
                 {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "%s"},
                  "spec": {"cidrs": ["%s"]}}""".formatted(name, cidr))).key();
+    }
+
+    private void addIpv6() {
+        ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
+        map.putObject("metadata").put("namespace", "kube-system").put("name", "troupe-network");
+        ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/112")
+                .data()
+                .forEach(map.putObject("data")::put);
+        cluster.create(map);
     }
 
     private void deleteWhileUsed(ResourceKey range) {
@@ -101,12 +112,11 @@ class ServiceCidrControllerTest {
     void theDefaultRangeGainsTheClustersNewFamily() {
         ResourceKey own = create("kubernetes", "10.96.0.0/12");
         testKit.spawn(ServiceCidrController.create(ranges, parts));
-        ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
-        map.putObject("metadata").put("namespace", "kube-system").put("name", "troupe-network");
-        ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/112")
-                .data()
-                .forEach(map.putObject("data")::put);
-        cluster.create(map);
+        ObjectNode other = Json.object();
+        other.putObject("spec").putArray("cidrs").add("10.96.0.0/12").add("fd97::/112");
+        assertThatThrownBy(() -> new ObjectWriter(parts, "service-cidrs-controller").merge(own, other).toCompletableFuture().join())
+                .hasMessageContaining("is not a range of the cluster; use troupe network add");
+        addIpv6();
 
         await().atMost(TIMEOUT)
                 .untilAsserted(
@@ -129,5 +139,25 @@ class ServiceCidrControllerTest {
                         "spec.cidrs[0]: Invalid value: \"10.17.4.0/24\": must not overlap the pod network 10.17.0.0/16");
         assertThatThrownBy(() -> create("nodes", "192.0.2.0/24"))
                 .hasMessageContaining("must not contain the address 192.0.2.7 of the node n1");
+    }
+
+    @Test
+    void aRangeThatWouldCutNodesOffIsRefused() {
+        assertThatThrownBy(() -> create("router", "192.0.2.0/30"))
+                .hasMessageContaining("must not overlap the network of the nodes 192.0.2.0/24");
+        assertThatThrownBy(() -> create("neighbours", "fe80::/64"))
+                .hasMessageContaining("must not overlap the special addresses fe80::/10");
+        assertThatThrownBy(() -> create("heartbeats", "239.0.0.0/8"))
+                .hasMessageContaining("must not overlap the special addresses 224.0.0.0/4");
+    }
+
+    @Test
+    void aRangeInAPodNetworkThatCameLaterGivesNoAddresses() {
+        create("early", "fd17::/112");
+        create("apart", "fd18::/112");
+        addIpv6();
+
+        assertThat(ranges.isOpen(IpAddress.parse("fd17::5"))).isFalse();
+        assertThat(ranges.isOpen(IpAddress.parse("fd18::5"))).isTrue();
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.service.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -40,7 +41,7 @@ class DualStackServicesTest {
     private ClusterNetwork settings = DUAL;
 
     private StoredObject write(@Nullable StoredObject before, WriteRequest request) {
-        ServiceRanges ranges = new ServiceRanges(settings, () -> cluster);
+        ServiceRanges ranges = new ServiceRanges(settings, List::of, () -> cluster);
         ServiceAllocator allocator = new ServiceAllocator(
                 ranges,
                 NodePortRange.parse("30000-30009"),

@@ -84,7 +84,7 @@ public final class MachineNetwork {
     }
 
     /** The networks of all addresses of the device that has this one. */
-    private static List<IpNetwork> linksOfDevice(String address) {
+    public static List<IpNetwork> linksOfDevice(String address) {
         return device(address).stream()
                 .flatMap(device -> device.getInterfaceAddresses().stream())
                 .filter(own -> own.getNetworkPrefixLength()
