@@ -21,8 +21,12 @@ class JoinMessagesTest {
                         "w1",
                         List.of(JoinRequest.CONTROL, JoinRequest.WORKER),
                         List.of("192.0.2.7"),
-                        "-----BEGIN CERTIFICATE REQUEST-----"));
+                        "-----BEGIN CERTIFICATE REQUEST-----", "", false));
         assertThat(request.toJson()).isEqualTo(sample);
+
+        JoinRequest present = new JoinRequest("w1", request.roles(), request.addresses(), request.certificateRequest());
+        assertThat(present.toJson()).isEqualTo(((ObjectNode) sample.deepCopy()).put("followsNetwork", true));
+        assertThat(JoinRequest.read(present.toJson())).isEqualTo(present);
     }
 
     @Test

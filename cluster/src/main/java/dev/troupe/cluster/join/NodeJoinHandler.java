@@ -1,5 +1,6 @@
 package dev.troupe.cluster.join;
 
+import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Authority;
@@ -93,8 +94,16 @@ public final class NodeJoinHandler implements NodeJoinService {
         api.addAll(parts.apiNames());
         this.reserved = new ReservedNames(
                 api,
-                () -> network.current().services(),
+                this::serviceRanges,
                 InetAddress.ofLiteral(parts.address()).isLoopbackAddress());
+    }
+
+    private List<IpNetwork> serviceRanges() {
+        Stream<IpNetwork> further = parts.feed().list(FeedFilter.of(Resources.SERVICE_CIDRS)).objects().stream()
+                .flatMap(range -> Json.texts(range.tree().at("/spec/cidrs")).stream())
+                .flatMap(text -> IpNetwork.read(text).stream());
+        return Stream.concat(network.current().services().networks().stream(), further)
+                .toList();
     }
 
     @Override
@@ -102,6 +111,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         checkForm(request);
         checkFamily(request);
         checkRole(request, caller);
+        checkRelease(request);
         if (parts.feed().find(CaRotationKeys.CONFIG_MAP).isPresent()) {
             throw refused(
                     CONFLICT,
@@ -218,6 +228,18 @@ public final class NodeJoinHandler implements NodeJoinService {
                 throw ApiException.badRequest("the nodes of this cluster reach each other by " + family.apiName()
                         + ", and not at " + address + "; choose another address with --apiserver-advertise-address");
             }
+        }
+    }
+
+    /** An older release ignores what it does not know: it would send in the clear, or start parts that are off. */
+    private void checkRelease(JoinRequest request) {
+        ClusterNetwork now = network.current();
+        boolean plain = !now.families().contains(IpFamily.V6)
+                && now.encryption() == ClusterNetwork.Encryption.NONE
+                && settings.overlay().disabled().isEmpty();
+        if (!plain && !request.followsNetwork()) {
+            throw ApiException.badRequest("the cluster has IPv6, encryption or parts of its network switched off, which"
+                    + " the release of Troupe on this machine cannot follow; upgrade it first");
         }
     }
 

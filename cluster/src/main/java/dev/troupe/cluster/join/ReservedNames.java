@@ -2,9 +2,7 @@ package dev.troupe.cluster.join;
 
 import dev.troupe.api.Authority;
 import dev.troupe.api.IpAddress;
-import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.api.IpRanges;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +18,7 @@ import java.util.stream.Collectors;
  * @param services the ranges of cluster IPs now
  * @param onLoopback whether the control nodes have loopback addresses, as when all nodes are on one machine
  */
-record ReservedNames(Set<String> api, Supplier<IpRanges> services, boolean onLoopback) {
+record ReservedNames(Set<String> api, Supplier<List<IpNetwork>> services, boolean onLoopback) {
     /** The API's names in every cluster, and every machine's names for itself; with all names below them. */
     private static final List<String> ROOTS = List.of("kubernetes", "localhost");
 
@@ -46,7 +44,7 @@ record ReservedNames(Set<String> api, Supplier<IpRanges> services, boolean onLoo
     }
 
     private Optional<String> ofAddress(String address, IpAddress literal) {
-        Optional<IpNetwork> range = services.get().of(IpFamily.of(literal)).filter(each -> each.contains(literal));
+        Optional<IpNetwork> range = services.get().stream().filter(each -> each.contains(literal)).findFirst();
         if (range.isPresent()) {
             return Optional.of("the address " + address + " is in the range of Services, " + range.get());
         }

@@ -15,9 +15,10 @@ import java.util.List;
  * @param addresses the IP addresses for connections from other nodes, the primary first
  * @param certificateRequest PKCS#10 in PEM; the private key stays on the machine
  * @param certificate PEM; the one that a node whose address changes has for the request's key. Empty for a new machine
+ * @param followsNetwork false for a release that knows neither IPv6, nor encryption, nor parts that are switched off
  */
 public record JoinRequest(
-        String name, List<String> roles, List<String> addresses, String certificateRequest, String certificate) {
+        String name, List<String> roles, List<String> addresses, String certificateRequest, String certificate, boolean followsNetwork) {
     /** The path of the HTTP request. */
     public static final String PATH = "/troupe/join";
 
@@ -30,6 +31,12 @@ public record JoinRequest(
     public JoinRequest {
         roles = List.copyOf(roles);
         addresses = List.copyOf(addresses);
+    }
+
+    /** A request of this release. */
+    public JoinRequest(
+            String name, List<String> roles, List<String> addresses, String certificateRequest, String certificate) {
+        this(name, roles, addresses, certificateRequest, certificate, true);
     }
 
     /** The request of a new machine. */
@@ -52,12 +59,16 @@ public record JoinRequest(
                 texts(body, "roles"),
                 texts(body, "addresses"),
                 text(body, "certificateRequest"),
-                Json.text(body, "certificate"));
+                Json.text(body, "certificate"),
+ body.path("followsNetwork").asBoolean());
     }
 
     /** The body of the request. */
     public JsonNode toJson() {
         ObjectNode body = (ObjectNode) Json.toTree(this);
+        if (!followsNetwork) {
+            body.remove("followsNetwork");
+        }
         return certificate.isEmpty() ? body.without("certificate") : body;
     }
 
