@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class LinuxOverlay implements OverlayKernel {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxOverlay.class);
     private static final String NO_DEVICE = "does not exist";
+    /** How {@code ip link delete} says the same. */
+    private static final String NONE_TO_DELETE = "Cannot find device";
     /** The kernel gives every device a route to it. */
     private static final String LINK_LOCAL = "fe80::/64";
 
@@ -199,7 +201,7 @@ public final class LinuxOverlay implements OverlayKernel {
     /** Deletes the device if it exists, and so all routes over it, and the guard. */
     public void remove() throws IOException {
         Subprocess.Result output = run("", "ip", "link", "delete", "dev", device);
-        if (output.exitCode() != 0 && !output.errors().contains(NO_DEVICE)) {
+        if (output.exitCode() != 0 && !output.errors().contains(NONE_TO_DELETE)) {
             throw new IOException(
                     "cannot remove " + device + ": " + output.errors().strip());
         }
