@@ -91,7 +91,8 @@ final class NodeConfiguration {
         settings.put("troupe.joining.node-cidr-mask-size", cluster.network().nodePrefix());
         settings.put("troupe.joining.service-cidr", cluster.network().serviceCidr());
         if (cluster.network().nodePrefixV6() != 0) {
-            settings.put("troupe.joining.node-cidr-mask-size-ipv6", cluster.network().nodePrefixV6());
+            settings.put(
+                    "troupe.joining.node-cidr-mask-size-ipv6", cluster.network().nodePrefixV6());
         }
         if (cluster.network().encrypt()) {
             settings.put("troupe.joining.encryption", ClusterNetwork.Encryption.WIREGUARD.text());

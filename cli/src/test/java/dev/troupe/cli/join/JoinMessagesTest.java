@@ -21,7 +21,9 @@ class JoinMessagesTest {
                         "w1",
                         List.of(JoinRequest.CONTROL, JoinRequest.WORKER),
                         List.of("192.0.2.7"),
-                        "-----BEGIN CERTIFICATE REQUEST-----", "", false));
+                        "-----BEGIN CERTIFICATE REQUEST-----",
+                        "",
+                        false));
         assertThat(request.toJson()).isEqualTo(sample);
 
         JoinRequest present = new JoinRequest("w1", request.roles(), request.addresses(), request.certificateRequest());

@@ -1,6 +1,5 @@
 package dev.troupe.cluster.join;
 
-import dev.troupe.protocol.network.ClusterNetwork;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Authority;
@@ -93,9 +92,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         Set<String> api = new HashSet<>(settings.certificateNames());
         api.addAll(parts.apiNames());
         this.reserved = new ReservedNames(
-                api,
-                this::serviceRanges,
-                InetAddress.ofLiteral(parts.address()).isLoopbackAddress());
+                api, this::serviceRanges, InetAddress.ofLiteral(parts.address()).isLoopbackAddress());
     }
 
     private List<IpNetwork> serviceRanges() {

@@ -44,7 +44,8 @@ record ReservedNames(Set<String> api, Supplier<List<IpNetwork>> services, boolea
     }
 
     private Optional<String> ofAddress(String address, IpAddress literal) {
-        Optional<IpNetwork> range = services.get().stream().filter(each -> each.contains(literal)).findFirst();
+        Optional<IpNetwork> range =
+                services.get().stream().filter(each -> each.contains(literal)).findFirst();
         if (range.isPresent()) {
             return Optional.of("the address " + address + " is in the range of Services, " + range.get());
         }

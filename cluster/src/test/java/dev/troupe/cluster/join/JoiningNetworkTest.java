@@ -62,7 +62,8 @@ class JoiningNetworkTest {
                 handler(ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/108")),
                 handler(PLAIN, "pod-network"))) {
             assertThatThrownBy(() -> other.admit(older, TOKEN)).hasMessageContaining("upgrade it first");
-            assertThat(other.admit(request("192.0.2.2", true), TOKEN).podSubnet()).isEqualTo("10.17.1.0/24");
+            assertThat(other.admit(request("192.0.2.2", true), TOKEN).podSubnet())
+                    .isEqualTo("10.17.1.0/24");
         }
         assertThat(handler(PLAIN).admit(older, TOKEN).podSubnet()).isEqualTo("10.17.1.0/24");
     }

@@ -1,9 +1,8 @@
 package dev.troupe.server.settings;
 
-import dev.troupe.vxlan.adapter.MachineNetwork;
-import dev.troupe.api.IpNetwork;
 import com.typesafe.config.Config;
 import dev.troupe.api.AddressRange;
+import dev.troupe.api.IpNetwork;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.protocol.controller.Controller;
@@ -14,6 +13,7 @@ import dev.troupe.service.allocator.ClusterIpRange;
 import dev.troupe.service.allocator.NodePortRange;
 import dev.troupe.service.allocator.ServiceAllocator;
 import dev.troupe.service.allocator.ServiceRanges;
+import dev.troupe.vxlan.adapter.MachineNetwork;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -39,8 +39,9 @@ public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePor
 
     public static ServiceNetworkConfig from(Config config) {
         return new ServiceNetworkConfig(
-                JoiningSettings.ranges(config), NodePortRange.parse(config.getString("troupe.services.node-ports")),
- () -> links(config));
+                JoiningSettings.ranges(config),
+                NodePortRange.parse(config.getString("troupe.services.node-ports")),
+                () -> links(config));
     }
 
     private static List<IpNetwork> links(Config config) {
@@ -71,7 +72,6 @@ public record ServiceNetworkConfig(ClusterNetwork network, NodePortRange nodePor
     public List<AddressRange> reserved() {
         return Stream.of(network.services(), network.pods())
                 .flatMap(ranges -> ranges.networks().stream())
-                .filter(range -> range.base().isV4())
                 .map(AddressRange::of)
                 .toList();
     }

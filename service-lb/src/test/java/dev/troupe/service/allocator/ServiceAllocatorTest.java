@@ -29,7 +29,8 @@ class ServiceAllocatorTest {
 
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
     private final ServiceAllocator allocator = new ServiceAllocator(
-            new ServiceRanges(ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/28,fd96::/64"), List::of, () -> cluster),
+            new ServiceRanges(
+                    ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/28,fd96::/64"), List::of, () -> cluster),
             NodePortRange.parse("30000-30003"),
             new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system()),
             new Random(1));

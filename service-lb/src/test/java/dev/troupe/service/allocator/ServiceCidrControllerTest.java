@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.api.IpNetwork;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.IpAddress;
+import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
@@ -28,6 +27,7 @@ import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +42,10 @@ class ServiceCidrControllerTest {
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock, this::decide);
     private final Controller.Context parts = new Controller.Context(cluster, cluster, new RecordedEvents(), clock);
-    private final ServiceRanges ranges =
-            new ServiceRanges(ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"), () -> List.of(IpNetwork.parse("192.0.2.0/24")), () -> cluster);
+    private final ServiceRanges ranges = new ServiceRanges(
+            ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"),
+            () -> List.of(IpNetwork.parse("192.0.2.0/24")),
+            () -> cluster);
 
     private WriteResponse decide(WriteRequest request, @Nullable StoredObject before) {
         String resource = request.key().resource();
@@ -114,7 +116,10 @@ class ServiceCidrControllerTest {
         testKit.spawn(ServiceCidrController.create(ranges, parts));
         ObjectNode other = Json.object();
         other.putObject("spec").putArray("cidrs").add("10.96.0.0/12").add("fd97::/112");
-        assertThatThrownBy(() -> new ObjectWriter(parts, "service-cidrs-controller").merge(own, other).toCompletableFuture().join())
+        assertThatThrownBy(() -> new ObjectWriter(parts, "service-cidrs-controller")
+                        .merge(own, other)
+                        .toCompletableFuture()
+                        .join())
                 .hasMessageContaining("is not a range of the cluster; use troupe network add");
         addIpv6();
 

@@ -23,7 +23,8 @@ class ServiceStrategyTest {
                 throw new AssertionError("nothing is claimed here");
             },
             new ServiceRanges(
-                    ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"), List::of,
+                    ClusterNetwork.of("10.17.0.0/16", "10.96.0.0/12"),
+                    List::of,
                     () -> new InMemoryCluster(InstantSource.system())));
 
     private static ObjectNode service(String spec) {

@@ -18,7 +18,12 @@ import java.util.List;
  * @param followsNetwork false for a release that knows neither IPv6, nor encryption, nor parts that are switched off
  */
 public record JoinRequest(
-        String name, List<String> roles, List<String> addresses, String certificateRequest, String certificate, boolean followsNetwork) {
+        String name,
+        List<String> roles,
+        List<String> addresses,
+        String certificateRequest,
+        String certificate,
+        boolean followsNetwork) {
     /** The path of the HTTP request. */
     public static final String PATH = "/troupe/join";
 
@@ -60,7 +65,7 @@ public record JoinRequest(
                 texts(body, "addresses"),
                 text(body, "certificateRequest"),
                 Json.text(body, "certificate"),
- body.path("followsNetwork").asBoolean());
+                body.path("followsNetwork").asBoolean());
     }
 
     /** The body of the request. */
