@@ -36,7 +36,7 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
     private static final int GRPC = 3;
 
     /** @throws IllegalArgumentException if it cannot be served */
-    static Match http(JsonNode match) {
+    static Match http(JsonNode match, RouteRegex regex) {
         String type = match.at("/path/type").asText("PathPrefix");
         String value = match.at("/path/value").asText("/");
         boolean isPrefix = type.equals("PathPrefix");
@@ -45,13 +45,13 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
         Predicate<String> path = isPrefix
                 ? asked -> asked.startsWith(prefix)
                         && (asked.length() == prefix.length() || asked.charAt(prefix.length()) == '/')
-                : text(type, plain);
+                : text(type, plain, regex);
         String method = Json.text(match, "method");
         Predicate<RouteRequest> test =
                 request -> path.test(request.path()) && (method.isEmpty() || method.equals(request.method()));
         int kind = type.equals("Exact") ? EXACT : EXPRESSION;
         return new Match(
-                test.and(headers(match)).and(all(match.path("queryParams"), name -> name, RouteRequest::parameter)),
+                test.and(headers(match, regex)).and(all(match.path("queryParams"), name -> name, RouteRequest::parameter, regex)),
                 prefix,
                 List.of(
                         isPrefix ? PREFIX : kind,
@@ -62,12 +62,12 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
     }
 
     /** @throws IllegalArgumentException if it cannot be served */
-    static Match grpc(JsonNode match) {
+    static Match grpc(JsonNode match, RouteRegex regex) {
         String type = match.at("/method/type").asText("Exact");
         String service = Json.text(match.path("method"), "service");
         String method = Json.text(match.path("method"), "method");
-        Predicate<String> isService = service.isEmpty() ? any -> true : text(type, service);
-        Predicate<String> isMethod = method.isEmpty() ? any -> true : text(type, method);
+        Predicate<String> isService = service.isEmpty() ? any -> true : text(type, service, regex);
+        Predicate<String> isMethod = method.isEmpty() ? any -> true : text(type, method, regex);
         Predicate<RouteRequest> test = request -> {
             String path = request.path();
             int slash = path.indexOf('/', 1);
@@ -77,7 +77,7 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
                     && isMethod.test(path.substring(slash + 1));
         };
         return new Match(
-                test.and(headers(match)),
+                test.and(headers(match, regex)),
                 "",
                 List.of(
                         GRPC,
@@ -91,8 +91,8 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
         return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
-    private static Predicate<RouteRequest> headers(JsonNode match) {
-        return all(match.path("headers"), name -> name.toLowerCase(Locale.ROOT), RouteRequest::header);
+    private static Predicate<RouteRequest> headers(JsonNode match, RouteRegex regex) {
+        return all(match.path("headers"), name -> name.toLowerCase(Locale.ROOT), RouteRequest::header, regex);
     }
 
     private interface Reader {
@@ -101,23 +101,23 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
     }
 
     /** Of several entries with the same name, only the first counts. */
-    private static Predicate<RouteRequest> all(JsonNode entries, Function<String, String> normal, Reader reader) {
+    private static Predicate<RouteRequest> all(JsonNode entries, Function<String, String> normal, Reader reader, RouteRegex regex) {
         Predicate<RouteRequest> all = request -> true;
         Set<String> seen = new HashSet<>();
         for (JsonNode entry : entries) {
             String name = normal.apply(Json.text(entry, "name"));
             if (seen.add(name)) {
-                Predicate<String> wanted = text(entry.path("type").asText("Exact"), Json.text(entry, "value"));
+                Predicate<String> wanted = text(entry.path("type").asText("Exact"), Json.text(entry, "value"), regex);
                 all = all.and(request -> reader.read(request, name) instanceof String value && wanted.test(value));
             }
         }
         return all;
     }
 
-    private static Predicate<String> text(String type, String value) {
+    private static Predicate<String> text(String type, String value, RouteRegex regex) {
         return switch (type) {
             case "Exact" -> value::equals;
-            case "RegularExpression" -> RouteRegex.compile(value)::matches;
+            case "RegularExpression" -> regex.compile(value)::matches;
             default -> throw new IllegalArgumentException("matches of the type " + type + " are not supported");
         };
     }

@@ -38,6 +38,7 @@ final class Route {
     private final List<Verdict> unresolved = new ArrayList<>();
     private final List<String> dropped = new ArrayList<>();
     private final Set<ResourceKey> services = new HashSet<>();
+    private final RouteRegex regex = new RouteRegex();
     private final int rules;
 
     /** A match with its rule. */
@@ -87,7 +88,7 @@ final class Route {
         Rule rule = new Rule(List.of(), List.of(), null, grpc);
         try {
             for (JsonNode match : spec.path("matches").isEmpty() ? List.of(Json.object()) : spec.path("matches")) {
-                matches.add(grpc ? Match.grpc(match) : Match.http(match));
+                matches.add(grpc ? Match.grpc(match, regex) : Match.http(match, regex));
             }
             rule = rule(spec);
         } catch (IllegalArgumentException invalid) {

@@ -5,13 +5,14 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * Compiles the regular expressions of routes. RE2/J matches in linear time, but has no limits of its own: a short expression can
+ * Compiles the regular expressions of one route. RE2/J matches in linear time, but has no limits of its own: a short expression can
  * exhaust the heap or the stack of every node, or never finish compiling.
  */
 final class RouteRegex {
     private static final int MOST_REPEATS = 255;
     private static final int MOST_GROUPS = 100;
     private static final int MOST_INSTRUCTIONS = 1000;
+    private static final int MOST_OF_ROUTE = 20_000;
     /** Only what may be smaller than this is compiled to find its real size. */
     private static final int MOST_ESTIMATED = 20_000;
 
@@ -19,10 +20,10 @@ final class RouteRegex {
     private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[a-zA-Z-]*i");
     private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]|\\\\x\\{");
 
-    private RouteRegex() {}
+    private int instructions;
 
     /** @throws IllegalArgumentException if it is invalid or too expensive */
-    static Pattern compile(String text) {
+    Pattern compile(String text) {
         if (IGNORES_CASE.matcher(text).find() && BEYOND_ASCII.matcher(text).find()) {
             // RE2/J searches for ever for the other cases of some letters.
             throw new IllegalArgumentException("a regular expression that ignores case must be ASCII");
@@ -31,6 +32,10 @@ final class RouteRegex {
             Pattern pattern = mayBeSmall(text) ? Pattern.compile(text) : null;
             if (pattern == null || pattern.programSize() > MOST_INSTRUCTIONS) {
                 throw new IllegalArgumentException("the regular expression is too large");
+            }
+            instructions += pattern.programSize();
+            if (instructions > MOST_OF_ROUTE) {
+                throw new IllegalArgumentException("the route's regular expressions are too large together");
             }
             return pattern;
         } catch (PatternSyntaxException invalid) {

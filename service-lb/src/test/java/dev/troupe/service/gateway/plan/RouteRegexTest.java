@@ -7,12 +7,22 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RouteRegexTest {
+    private final RouteRegex regex = new RouteRegex();
+
+    @Test
+    void limitsTheSumOfARoute() {
+        for (int i = 0; i < 99; i++) {
+            regex.compile("a{200}");
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> regex.compile("a{200}")).withMessageEndingWith("together");
+    }
+
     @Test
     void takesWhatRoutesNeed() {
-        assertThat(RouteRegex.compile("(?i)/id/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+        assertThat(regex.compile("(?i)/id/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
                         .matches("/ID/0123abcd-0000-1111-2222-0123456789AB"))
                 .isTrue();
-        assertThat(RouteRegex.compile("[a-zé]{1,63}(\\.[a-z]{1,63}){1,5}").matches("café.example"))
+        assertThat(regex.compile("[a-zé]{1,63}(\\.[a-z]{1,63}){1,5}").matches("café.example"))
                 .isTrue();
     }
 
@@ -30,7 +40,7 @@ final class RouteRegexTest {
                 "(?i)[\\x{1c80}]",
                 "(?si:\u1c80)",
                 "(")) {
-            assertThatIllegalArgumentException().as(text).isThrownBy(() -> RouteRegex.compile(text));
+            assertThatIllegalArgumentException().as(text).isThrownBy(() -> regex.compile(text));
         }
     }
 }
