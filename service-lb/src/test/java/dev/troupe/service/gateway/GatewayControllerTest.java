@@ -11,6 +11,8 @@ import dev.troupe.protocol.network.Gateways;
 import dev.troupe.service.gateway.plan.ProxyPorts;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +98,21 @@ final class GatewayControllerTest {
                         "The Service shop/gateway-web belongs to a Gateway",
                         "Dropped Rule 1: the regular expression is too large; "
                                 + "Dropped Rule 2: the value of the header A is not printable ASCII");
+    }
+
+    @Test
+    void aNamespaceCannotTakeAllPorts() {
+        cluster.gateway(
+                "a/many",
+                IntStream.rangeClosed(1, 501)
+                        .mapToObj(port -> "{name: 'p%1$d', port: %1$d, protocol: 'HTTP'}".formatted(port))
+                        .collect(Collectors.joining(",")));
+        cluster.gateway("shop/web", HTTP);
+        nodePort("shop/gateway-web");
+        assertThat(cluster.objects.existing(Gateways.PORTS).view().path("data")).hasSize(501);
+        eventually(() -> assertThat(cluster.at("Gateway", "a/many", "/status/listeners/500/conditions/2/message")
+                        .asText())
+                .startsWith("No port is free"));
     }
 
     @Test

@@ -173,7 +173,10 @@ public final class GatewayStatus {
         }
         if (port == 0) {
             return Verdict.no(
-                    Verdict.PROGRAMMED, "Pending", "All " + ProxyPorts.COUNT + " ports for Gateways are in use");
+                    Verdict.PROGRAMMED,
+                    "Pending",
+                    "No port is free: the Gateways of a namespace may have " + ProxyPorts.OF_NAMESPACE
+                            + ", those of the cluster " + ProxyPorts.COUNT);
         }
         return nodes.stream().anyMatch(node -> node.serves(claim))
                 ? Verdict.yes(Verdict.PROGRAMMED, "Nodes serve it on their port " + port)

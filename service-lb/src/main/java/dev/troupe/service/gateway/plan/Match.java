@@ -51,7 +51,8 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
                 request -> path.test(request.path()) && (method.isEmpty() || method.equals(request.method()));
         int kind = type.equals("Exact") ? EXACT : EXPRESSION;
         return new Match(
-                test.and(headers(match, regex)).and(all(match.path("queryParams"), name -> name, RouteRequest::parameter, regex)),
+                test.and(headers(match, regex))
+                        .and(all(match.path("queryParams"), name -> name, RouteRequest::parameter, regex)),
                 prefix,
                 List.of(
                         isPrefix ? PREFIX : kind,
@@ -101,7 +102,8 @@ record Match(Predicate<RouteRequest> test, String prefix, List<Integer> rank) {
     }
 
     /** Of several entries with the same name, only the first counts. */
-    private static Predicate<RouteRequest> all(JsonNode entries, Function<String, String> normal, Reader reader, RouteRegex regex) {
+    private static Predicate<RouteRequest> all(
+            JsonNode entries, Function<String, String> normal, Reader reader, RouteRegex regex) {
         Predicate<RouteRequest> all = request -> true;
         Set<String> seen = new HashSet<>();
         for (JsonNode entry : entries) {

@@ -3,6 +3,7 @@ package dev.troupe.service.gateway.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.network.Gateways;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public record ProxyPorts(Map<String, Integer> numbers) {
     static final int FIRST = 28_000;
 
     static final int COUNT = 2000;
+
+    /** Quotas do not count Gateways, and one namespace must not take the ports of all. */
+    static final int OF_NAMESPACE = 500;
 
     /** Reads them from their ConfigMap. */
     public static ProxyPorts read(GatewayInputs inputs) {
@@ -56,13 +60,22 @@ public record ProxyPorts(Map<String, Integer> numbers) {
     public ProxyPorts allocate(GatewayPlan plan) {
         Map<String, Integer> next = new TreeMap<>();
         Set<Integer> used = new HashSet<>(numbers.values());
+        Map<String, List<String>> byNamespace = new TreeMap<>();
         for (Gateway gateway : plan.gateways()) {
-            for (List<Listener> listeners : gateway.ports().values()) {
-                String key = key(gateway, listeners.getFirst());
+            List<String> keys =
+                    byNamespace.computeIfAbsent(gateway.object().key().namespace(), _ -> new ArrayList<>());
+            gateway.ports().values().forEach(listeners -> keys.add(key(gateway, listeners.getFirst())));
+        }
+        for (List<String> keys : byNamespace.values()) {
+            long held = keys.stream().filter(numbers::containsKey).count();
+            for (String key : keys) {
                 Integer number = numbers.get(key);
-                for (int i = 0; number == null && i < COUNT; i++) {
+                for (int i = 0; number == null && held < OF_NAMESPACE && i < COUNT; i++) {
                     int candidate = FIRST + Math.floorMod((long) key.hashCode() + i, COUNT);
-                    number = used.add(candidate) ? candidate : null;
+                    if (used.add(candidate)) {
+                        number = candidate;
+                        held++;
+                    }
                 }
                 if (number != null) {
                     next.put(key, number);

@@ -14,7 +14,9 @@ final class RouteRegexTest {
         for (int i = 0; i < 99; i++) {
             regex.compile("a{200}");
         }
-        assertThatIllegalArgumentException().isThrownBy(() -> regex.compile("a{200}")).withMessageEndingWith("together");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> regex.compile("a{200}"))
+                .withMessageEndingWith("together");
     }
 
     @Test
