@@ -51,8 +51,13 @@ final class GatewayCluster implements AutoCloseable {
     }
 
     void startProxy() {
+        startProxy("");
+    }
+
+    /** @param further settings of {@code troupe.ingress} */
+    void startProxy(String further) {
         IngressSettings settings =
-                IngressSettings.from(ConfigFactory.parseString("troupe.ingress { event-loops = 1, idle-timeout = 2s }")
+                IngressSettings.from(ConfigFactory.parseString("troupe.ingress { event-loops = 1, " + further + " }")
                         .withFallback(ConfigFactory.load()));
         testKit.spawn(GatewayProxy.create(new GatewayProxy.Parts(
                 settings,

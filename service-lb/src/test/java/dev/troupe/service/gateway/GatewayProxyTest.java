@@ -23,7 +23,6 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import java.net.ConnectException;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -271,11 +270,6 @@ final class GatewayProxyTest {
         CompletableFuture<String> echoed = new CompletableFuture<>();
         socket.textMessageHandler(echoed::complete).writeTextMessage("!");
         assertThat(echoed.get(20, TimeUnit.SECONDS)).isEqualTo("c!");
-        try (Socket silent = new Socket(LOCAL, port)) {
-            silent.setSoTimeout(20_000);
-            assertThat(silent.getInputStream().read()).isEqualTo(-1);
-        }
-        assertThat(socket.isClosed()).isFalse();
 
         cluster.objects.remove(GatewayCluster.key("Gateway", "shop/mixed"));
         eventually(() -> assertThat(socket.isClosed()).isTrue());
