@@ -135,9 +135,7 @@ class ITEncryption {
                 .isTrue();
         assertThat(sends(second.podNamespace, first.podNamespace, first.pod)).isTrue();
         assertThat(first.encrypt(members(), "").reason()).isEqualTo("Encrypted");
-        TestNode.sh(second.namespace, "ip addr add 198.18.1.99/24 dev eth0");
-        assertThat(talks(first.namespace, second.namespace, "198.18.1.99", PORT, "to a further address"))
-                .isTrue();
+        unusualAddressesGetReplies(first, second);
         survivesTheJvmAndFailsClosed(first, second);
         assertThat(capturedMarker(first, second)).isFalse();
 
@@ -151,6 +149,15 @@ class ITEncryption {
                         first.namespace, "nft list ruleset; ip rule; ip -6 rule; ip route show table all; ip link"))
                 .doesNotContain("troupe_encryption", "lookup 5182", "table 5182", first.device);
         assertThat(first.folder.resolve("keys")).doesNotExist();
+    }
+
+    private void unusualAddressesGetReplies(TestNode first, TestNode second) throws IOException {
+        TestNode.sh(second.namespace, "ip addr add 198.18.1.99/24 dev eth0");
+        assertThat(talks(first.namespace, second.namespace, "198.18.1.99", PORT, "to a further address"))
+                .isTrue();
+        // As for a program that is bound to the node's address.
+        TestNode.sh(first.namespace, "ip route add %s via 10.98.2.0 dev troupe.vxlan onlink src %s".formatted(second.pod, first.address));
+        assertThat(talks(first.namespace, second.podNamespace, second.pod, PORT)).isTrue();
     }
 
     private void survivesTheJvmAndFailsClosed(TestNode first, TestNode second) throws Exception {

@@ -24,8 +24,9 @@ public final class EncryptionRules {
      * The chains follow the translation of destinations, and precede masquerading, which would find no address on the
      * device. A reply from a clear port takes the way of its request. VXLAN chooses its source port by a hash, which
      * may be WireGuard's; its VNI follows 12 bytes of headers. WireGuard's own packets must not loop through its device.
-     * Peers would drop a reply from a further address of this node in the tunnel. The database and routers (BGP, and BFD at
-     * port 3784) must stay within reach if a worker in another site has the same address.
+     * Peers would drop a reply in the tunnel that is from a further address of this node, or from a pod to a program that
+     * is bound to the node's address. The database and routers (BGP, and BFD at port 3784)
+     * must stay within reach if a worker in another site has the same address.
      */
     private static final String CHAINS = """
               chain steer {
@@ -70,6 +71,8 @@ public final class EncryptionRules {
               chain source {
                 type nat hook postrouting priority 90; policy accept;
                 iifname "DEVICE" ct status and dnat == 0 accept
+                oifname "OVERLAY" ip saddr @own4 masquerade
+                oifname "OVERLAY" ip6 saddr @own6 masquerade
             SOURCES  }
               chain leaving {
                 type filter hook postrouting priority 200; policy accept;
