@@ -69,6 +69,14 @@ class JoiningNetworkTest {
     }
 
     @Test
+    void reportedAddressesAreReservedOnlyWhileNodesEncrypt() {
+        NodeJoinHandler encrypting = handler(PLAIN.with(ClusterNetwork.Encryption.WIREGUARD));
+        assertThat(encrypting.reservation("10.96.0.1")).get().asString().contains("in the range of Services");
+        assertThat(encrypting.reservation("192.0.2.2")).isEmpty();
+        assertThat(handler(PLAIN).reservation("10.96.0.1")).isEmpty();
+    }
+
+    @Test
     void noWorkerHasAnAddressOfAFurtherServiceCidr() {
         cluster.create((ObjectNode) Json.read("""
                 {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "more"},

@@ -156,8 +156,11 @@ class ITEncryption {
         assertThat(talks(first.namespace, second.namespace, "198.18.1.99", PORT, "to a further address"))
                 .isTrue();
         // As for a program that is bound to the node's address.
-        TestNode.sh(first.namespace, "ip route add %s via 10.98.2.0 dev troupe.vxlan onlink src %s".formatted(second.pod, first.address));
-        assertThat(talks(first.namespace, second.podNamespace, second.pod, PORT)).isTrue();
+        TestNode.sh(
+                first.namespace,
+                "ip route add %s via 10.98.2.0 dev troupe.vxlan onlink src %s".formatted(second.pod, first.address));
+        assertThat(talks(first.namespace, second.podNamespace, second.pod, PORT))
+                .isTrue();
     }
 
     private void survivesTheJvmAndFailsClosed(TestNode first, TestNode second) throws Exception {
