@@ -10,6 +10,7 @@ import dev.troupe.customresource.schema.SchemaRules;
 import dev.troupe.customresource.schema.SchemaShape;
 import dev.troupe.customresource.schema.Structural;
 import dev.troupe.customresource.schema.StructuralRules;
+import dev.troupe.expression.SafeRegex;
 import java.util.List;
 
 /** Checks the schema of a version with all rules for schemas. */
@@ -44,6 +45,16 @@ public final class VersionSchema {
      * @param unchanged whether the old definition has the same schema
      */
     public static void check(JsonNode schema, boolean hasStatus, boolean unchanged, Path place, Problems problems) {
+        Problems found = new Problems();
+        findErrors(schema, hasStatus, unchanged, place, found);
+        // A definition that was stored before patterns had limits must still be able to lose its finalizers.
+        problems.addAll(found.toList().stream()
+                .filter(error -> !unchanged || !error.detail().contains(SafeRegex.REFUSED))
+                .toList());
+    }
+
+    private static void findErrors(
+            JsonNode schema, boolean hasStatus, boolean unchanged, Path place, Problems problems) {
         if (!SchemaShape.check(schema, place, problems)) {
             return;
         }

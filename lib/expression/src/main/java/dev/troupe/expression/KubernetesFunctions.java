@@ -2,6 +2,7 @@ package dev.troupe.expression;
 
 import com.google.common.collect.ImmutableList;
 import dev.cel.bundle.CelBuilder;
+import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelOptions;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.extensions.CelStringExtensions;
@@ -46,7 +47,12 @@ public final class KubernetesFunctions {
         return builder.addCompilerLibraries(library).addRuntimeLibraries(library);
     }
 
-    /** Adds all functions except those that need an authorizer. */
+    /** The standard environment with the functions of {@link #addTo}, and a {@code matches} that has limits. */
+    public static CelBuilder newBuilder(CelOptions options) {
+        return addTo(CelFactory.standardCelBuilder(), options).addRuntimeLibraries(RegexFunctions::replaceMatches);
+    }
+
+    /** Adds all functions except those that need an authorizer. The caller must replace {@code matches}: see {@link SafeRegex}. */
     public static CelBuilder addTo(CelBuilder builder, CelOptions options) {
         return builder.setOptions(options)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)

@@ -6,6 +6,9 @@ import static dev.troupe.expression.ValueType.STRING;
 import com.google.re2j.Matcher;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
+import dev.cel.runtime.CelFunctionBinding;
+import dev.cel.runtime.CelRuntimeBuilder;
+import dev.cel.runtime.CelStandardFunctions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +26,17 @@ final class RegexFunctions {
                         strings,
                         List.of(STRING, STRING, INT),
                         arguments -> findAll((String) arguments[0], (String) arguments[1], (Long) arguments[2]));
+    }
+
+    /** The library's own {@code matches} compiles any pattern. */
+    static void replaceMatches(CelRuntimeBuilder runtime) {
+        runtime.setStandardEnvironmentEnabled(false)
+                .setStandardFunctions(CelStandardFunctions.newBuilder()
+                        .excludeFunctions(CelStandardFunctions.StandardFunction.MATCHES)
+                        .build())
+                .addFunctionBindings(
+                        CelFunctionBinding.from("matches", String.class, String.class, PatternCache::matches),
+                        CelFunctionBinding.from("matches_string", String.class, String.class, PatternCache::matches));
     }
 
     private static String find(String text, String regex) {

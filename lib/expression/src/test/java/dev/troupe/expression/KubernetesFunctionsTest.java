@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cel.bundle.Cel;
-import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.types.SimpleType;
@@ -16,17 +15,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KubernetesFunctionsTest {
-    private static final Cel CEL = KubernetesFunctions.addTo(
-                    CelFactory.standardCelBuilder(),
-                    CelOptions.current()
-                            .enableHeterogeneousNumericComparisons(true)
-                            .build())
+    private static final Cel CEL = KubernetesFunctions.newBuilder(CelOptions.current()
+                    .enableHeterogeneousNumericComparisons(true)
+                    .build())
             .addVar("any", SimpleType.DYN)
             .build();
 
     private static Object evaluate(String expression, Object any)
             throws CelValidationException, CelEvaluationException {
         return CEL.createProgram(CEL.compile(expression).getAst()).eval(Map.of("any", any));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"'a'.matches(any)", "matches('a', any)", "'a'.find(any) == 'a'", "'a'.findAll(any) == ['a']"})
+    void limitsPatternsFromData(String expression) throws CelValidationException, CelEvaluationException {
+        assertThat(evaluate(expression, "a+")).isEqualTo(true);
+        for (String pattern : List.of("((a{1000}){1000}){1000}", "(?i)[\\x{1c80}]")) {
+            assertThatThrownBy(() -> evaluate(expression, pattern))
+                    .isInstanceOf(CelEvaluationException.class)
+                    .hasStackTraceContaining(SafeRegex.REFUSED);
+        }
     }
 
     @ParameterizedTest

@@ -1,7 +1,6 @@
 package dev.troupe.authentication.oidc;
 
 import dev.cel.bundle.Cel;
-import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
@@ -59,7 +58,7 @@ final class ClaimExpression {
                     .enableHeterogeneousNumericComparisons(true)
                     .build();
             MapType map = MapType.create(SimpleType.STRING, SimpleType.DYN);
-            return KubernetesFunctions.addTo(CelFactory.standardCelBuilder(), options)
+            return KubernetesFunctions.newBuilder(options)
                     .addVar(CLAIMS, map)
                     .addVar(USER, map)
                     .build();

@@ -1,6 +1,5 @@
 package dev.troupe.customresource.cel;
 
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
@@ -17,6 +16,7 @@ import dev.cel.common.types.CelTypes;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
+import dev.troupe.expression.SafeRegex;
 import dev.troupe.expression.format.DurationTexts;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
@@ -141,8 +141,10 @@ final class LiteralRules {
         }
         String text = argument.constant().stringValue();
         boolean member = call.target().isPresent();
+        if (member && Set.of("matches", "find", "findAll").contains(call.function())) {
+            regex(argument, call.function(), text);
+        }
         boolean good = switch (call.function()) {
-            case "matches", "find", "findAll" -> !member || isRegex(text);
             case "duration" -> member || DurationTexts.isGo(text);
             case "timestamp" -> member || isTime(text);
             default -> true;
@@ -152,12 +154,12 @@ final class LiteralRules {
         }
     }
 
-    private static boolean isRegex(String text) {
+    private void regex(CelExpr argument, String function, String text) {
         try {
-            Pattern.compile(text);
-            return true;
+            SafeRegex.compile(text);
         } catch (PatternSyntaxException e) {
-            return false;
+            String cause = e.getDescription().startsWith(SafeRegex.REFUSED) ? ": " + e.getDescription() : "";
+            report(argument, "invalid " + function + " argument" + cause);
         }
     }
 

@@ -2,13 +2,13 @@ package dev.troupe.customresource.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.customresource.Problems;
+import dev.troupe.expression.SafeRegex;
 import java.util.List;
 import java.util.Map;
 
@@ -169,7 +169,7 @@ public final class StructuralRules {
     static void pattern(JsonNode schema, Path place, Problems problems) {
         String pattern = Json.text(schema, "pattern");
         try {
-            Pattern.compile(pattern);
+            SafeRegex.compile(pattern);
         } catch (PatternSyntaxException e) {
             problems.invalid(
                     place.child("pattern"),

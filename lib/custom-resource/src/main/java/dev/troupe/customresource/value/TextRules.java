@@ -1,12 +1,13 @@
 package dev.troupe.customresource.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.validation.common.Path;
+import dev.troupe.expression.PatternCache;
+import dev.troupe.expression.SafeRegex;
 import dev.troupe.expression.format.TextFormats;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,6 @@ final class TextRules {
     private final long maxLength;
     private final long minLength;
     private final String pattern;
-    private final @Nullable Pattern compiled;
     private final String syntaxError;
     private final String format;
     private final TextFormats.@Nullable Format check;
@@ -33,14 +33,13 @@ final class TextRules {
         maxLength = schema.path("maxLength").asLong(Long.MAX_VALUE);
         minLength = schema.path("minLength").asLong(0);
         pattern = Json.text(schema, "pattern");
-        Pattern good = null;
         String error = "";
         try {
-            good = pattern.isEmpty() ? null : Pattern.compile(pattern);
+            // Not kept: a schema may have thousands, each far larger than its text.
+            SafeRegex.compile(pattern);
         } catch (PatternSyntaxException e) {
             error = ", but pattern is invalid: " + Failures.text(e);
         }
-        compiled = good;
         syntaxError = error;
         this.format = format;
         check = TextFormats.find(format);
@@ -59,8 +58,7 @@ final class TextRules {
                     FieldError.Type.TOO_LONG, place.field(), null, "may not be more than " + maxLength + unit));
         } else if (length < minLength) {
             problem = " in body should be at least " + minLength + " chars long";
-        } else if (!syntaxError.isEmpty()
-                || compiled != null && !compiled.matcher(text).find()) {
+        } else if (!syntaxError.isEmpty() || !pattern.isEmpty() && !PatternCache.matches(text, pattern)) {
             problem = " in body should match '" + pattern + syntaxError + "'";
         }
         if (!problem.isEmpty()) {

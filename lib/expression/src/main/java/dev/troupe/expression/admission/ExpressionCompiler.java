@@ -2,7 +2,6 @@ package dev.troupe.expression.admission;
 
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
-import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
@@ -44,7 +43,7 @@ public final class ExpressionCompiler {
         this.object = object;
         this.params = params;
         this.hasParams = hasParams;
-        CelBuilder builder = KubernetesFunctions.addTo(CelFactory.standardCelBuilder(), OPTIONS)
+        CelBuilder builder = KubernetesFunctions.newBuilder(OPTIONS)
                 .setTypeProvider(new KnownTypes(variables, Struct.REQUEST, Struct.NAMESPACE, object, params))
                 .addVar("object", object)
                 .addVar("oldObject", object)

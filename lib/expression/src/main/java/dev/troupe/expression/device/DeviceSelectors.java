@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableCollection;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.cel.bundle.Cel;
-import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelMutableAst;
@@ -67,7 +66,7 @@ public final class DeviceSelectors {
     private static final String PRESENT = "@present";
     private static final CelType ANY = TypeParamType.create("T");
 
-    private static final Cel CEL = KubernetesFunctions.addTo(CelFactory.standardCelBuilder(), OPTIONS)
+    private static final Cel CEL = KubernetesFunctions.newBuilder(OPTIONS)
             .addCompilerLibraries(CelExtensions.bindings())
             .addFunctionDeclarations(CelFunctionDecl.newFunctionDeclaration(
                     PRESENT, CelOverloadDecl.newGlobalOverload(PRESENT, ANY, ANY)))
