@@ -81,7 +81,8 @@ public final class LinuxPodNetwork {
     /** Removes the network. Pods must be gone. The namespace's settings stay, because others may need them too. */
     public void remove() throws IOException {
         Files.deleteIfExists(cniConfig.resolve(CONFLIST));
-        if (Files.exists(Path.of("/sys/class/net", network.bridge()))) {
+        // In a container, /sys can show another network namespace.
+        if (Subprocess.run("ip", "link", "show", "dev", network.bridge()).exitCode() == 0) {
             Subprocess.output(List.of("ip", "link", "delete", "dev", network.bridge()), "");
         }
         releaseStale(Set.of());
