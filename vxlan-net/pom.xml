@@ -32,5 +32,10 @@
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-actor-testkit-typed${scala.suffix}</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
