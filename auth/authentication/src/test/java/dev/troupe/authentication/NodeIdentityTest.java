@@ -37,7 +37,7 @@ final class NodeIdentityTest {
                 open(NodeIdentity.Role.CONTROL, NOW, "192.0.2.1", "2001:db8::1").certificate();
         assertThat(certificate.getExtendedKeyUsage()).contains("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
         assertThat(NodeIdentity.alternativeNames(certificate))
-                .containsExactlyInAnyOrder("node-1", "192.0.2.1", "2001:db8:0:0:0:0:0:1");
+                .containsExactlyInAnyOrder("node-1", "192.0.2.1", "2001:db8::1");
         assertThat(caller(certificate))
                 .isEqualTo(new UserInfo(
                         "system:node:node-1", List.of("system:nodes", "troupe:control-nodes", "system:authenticated")));
