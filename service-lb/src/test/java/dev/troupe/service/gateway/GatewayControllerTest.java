@@ -96,7 +96,8 @@ final class GatewayControllerTest {
         assertThat(cluster.at("HTTPRoute", "shop/bad", "/status").findValuesAsText("message"))
                 .contains(
                         "The Service shop/gateway-web belongs to a Gateway",
-                        "Dropped Rule 1: the regular expression is too large; "
+                        "Dropped Rule 1: invalid regular expression: expression too expensive: "
+                                + "it is too large once its counts are written out; "
                                 + "Dropped Rule 2: the value of the header A is not printable ASCII");
     }
 
