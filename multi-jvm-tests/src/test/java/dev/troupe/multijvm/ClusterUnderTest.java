@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A real, isolated cluster of one node, with an image for every name in the tests' manifests. */
@@ -193,6 +194,24 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     public Path kubeconfig() {
         return ClusterDirectory.of(root).kubeconfig();
+    }
+
+    /** The last lines of each node's log, for the message of a failure: the logs are deleted with the cluster. */
+    public String endsOfLogs() {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> folders = Files.list(root)) {
+            for (Path log : folders.map(f -> f.resolve("node.log"))
+                    .filter(Files::exists)
+                    .sorted()
+                    .toList()) {
+                List<String> lines = Files.readAllLines(log);
+                text.append("\n").append(log).append(":\n");
+                text.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 80), lines.size())));
+            }
+        } catch (IOException e) {
+            text.append("\ncannot read them: ").append(e);
+        }
+        return text.toString();
     }
 
     public Path nodeLog() {

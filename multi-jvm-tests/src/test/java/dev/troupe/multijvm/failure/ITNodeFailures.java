@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,7 +111,11 @@ class ITNodeFailures {
 
     private void awaitWhole() {
         for (String node : List.of("node-1", "node-2", "node-3")) {
-            awaitTrue(node + " is Ready", () -> isReady(node));
+            try {
+                awaitTrue(node + " is Ready", () -> isReady(node));
+            } catch (ConditionTimeoutException e) {
+                throw new AssertionError(node + " is not Ready; the nodes' logs end with:" + cluster.endsOfLogs(), e);
+            }
         }
         awaitTrue("all replicas run", () -> count(running()) == REPLICAS);
     }
