@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
  * <p>A node with a lease keeps the address until the next one reports that it has it, so that the API is always
  * reachable. It then answers the requests in progress on its old connections, and removes the address. Meanwhile both
  * nodes have it, and one ARP request from the old one would turn clients back to it. So the new one repeats its
- * announcement for some time.
+ * announcement quickly for some time. After that it goes on slowly: a node that was cut off can take the address for a
+ * moment, and clients would keep sending to it until their neighbour entries expire.
  */
 public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     private static final FailureLog FAILURES =
@@ -51,6 +52,8 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
 
     /** How long a new holder repeats its announcement: longer than the old one may keep the address. */
     private static final Duration ANNOUNCE_FOR = Duration.ofSeconds(20);
+
+    private static final Duration LATER_ANNOUNCE_EVERY = Duration.ofSeconds(2);
 
     /** A lease that is renewed a little late does not move the address: each move breaks connections. */
     private static final Duration LATE_RENEWAL = Duration.ofSeconds(1);
@@ -76,6 +79,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     private boolean offered;
     private long leasedAt = System.nanoTime();
     private long takenAt = System.nanoTime();
+    private long announcedAt = System.nanoTime();
 
     /** Completed when another node has the address; null while this node stays. */
     private @Nullable CompletableFuture<Done> handedOver;
@@ -300,9 +304,16 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     }
 
     private void announceAgain() {
-        if (!handingOver && System.nanoTime() - takenAt < ANNOUNCE_FOR.toNanos() && announcer.holds(address)) {
+        long now = System.nanoTime();
+        boolean due = isAnnouncementDue(Duration.ofNanos(now - takenAt), Duration.ofNanos(now - announcedAt));
+        if (due && !handingOver && announcer.holds(address)) {
             announcer.announce(address);
+            announcedAt = now;
         }
+    }
+
+    static boolean isAnnouncementDue(Duration held, Duration silent) {
+        return held.compareTo(ANNOUNCE_FOR) < 0 || silent.compareTo(LATER_ANNOUNCE_EVERY) >= 0;
     }
 
     /**

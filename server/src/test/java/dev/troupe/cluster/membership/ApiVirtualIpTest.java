@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.service.port.Announcer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,6 +83,13 @@ class ApiVirtualIpTest {
     void announcesTheAddressAgain() {
         int before = link.announced.get();
         await().until(() -> link.announced.get() > before + 2);
+    }
+
+    @Test
+    void keepsAnnouncingTheAddressSlowly() {
+        Duration day = Duration.ofDays(1);
+        assertThat(ApiVirtualIp.isAnnouncementDue(day, Duration.ofSeconds(1))).isFalse();
+        assertThat(ApiVirtualIp.isAnnouncementDue(day, Duration.ofSeconds(2))).isTrue();
     }
 
     @Test
