@@ -54,8 +54,8 @@ import org.jspecify.annotations.Nullable;
  *        ENDING    │    stops containers, sidecars and sandbox, and unmounts the volumes;
  *            │     │    the status and the logs stay (of an evicted pod only the status)
  *    deleted ▼     ▼
- *           REMOVING    the same, then removes sandbox, folders and cgroups, and deletes the object
- *               │
+ *           REMOVING    the same; once the API has the exit codes, removes sandbox, folders and cgroups,
+ *               │       and deletes the object
  *               ▼       the API and the runtime have nothing, and no step is in flight
  *           FINISHED    tells the agent and stops
  * </pre>
