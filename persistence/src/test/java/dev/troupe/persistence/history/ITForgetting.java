@@ -102,6 +102,8 @@ class ITForgetting {
                 .containsExactly("10");
         assertThat(node.put(map("gone"), "remembered by the node").sequenceNumber())
                 .isEqualTo(9);
+        // A first number follows the feed's head, and a write can be answered before the feed has it.
+        node.feed().await(9).toCompletableFuture().join();
         assertThat(node.put(map("last"), "its row is still there").sequenceNumber())
                 .isEqualTo(10);
         node.close();
