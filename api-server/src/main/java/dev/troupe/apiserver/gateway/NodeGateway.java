@@ -1,12 +1,8 @@
 package dev.troupe.apiserver.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
-import dev.troupe.api.Resources;
 import dev.troupe.authorization.NodeAuthorizer;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.RequestBody;
@@ -15,12 +11,9 @@ import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.Era;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.node.GatewayPaths;
-import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.NodeLeaseService;
-import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
@@ -48,9 +41,8 @@ public final class NodeGateway {
     private static final int NEWS_SECONDS = 5;
 
     private final ChangeFeed feed;
-    private final NodeLeaseService leases;
+    private final LeaseRequests leases;
     private final NodeJoinService admission;
-    private final int apiPort;
     private final int queueEvents;
     private final Executor workers;
     private final PeerPodProjection peers = new PeerPodProjection();
@@ -69,9 +61,8 @@ public final class NodeGateway {
             int queueEvents,
             Executor workers) {
         this.feed = feed;
-        this.leases = leases;
+        this.leases = new LeaseRequests(feed, leases, apiPort);
         this.admission = admission;
-        this.apiPort = apiPort;
         this.queueEvents = queueEvents;
         this.workers = workers;
     }
@@ -89,16 +80,8 @@ public final class NodeGateway {
         switch (asked) {
             case "get " + GatewayPaths.FEED -> openFeed(node, requestContext);
             case "get " + GatewayPaths.HEAD -> requestContext.send(head(node));
-            case "post " + GatewayPaths.LEASE ->
-                requestContext.send(leases.renew(node).thenApply(lasting -> {
-                    ObjectNode answer = Json.object().put("leaseMillis", lasting.toMillis());
-                    answer.set("servers", servers());
-                    return Answer.json(200, answer);
-                }));
-            case "delete " + GatewayPaths.LEASE -> {
-                leases.leave(node);
-                requestContext.send(Answer.json(200, Json.object()));
-            }
+            case "post " + GatewayPaths.LEASE -> leases.renew(node, requestContext);
+            case "delete " + GatewayPaths.LEASE -> leases.leave(node, requestContext);
             case "post " + GatewayPaths.CERTIFICATE -> certify(node, requestContext, caller);
             default -> throw ApiException.noSuchPath();
         }
@@ -135,22 +118,6 @@ public final class NodeGateway {
         } catch (UncheckedIOException e) {
             throw ApiException.badRequest("the certificate request is not JSON");
         }
-    }
-
-    /** The addresses of control nodes, as {@code host:port}. */
-    private ArrayNode servers() {
-        ArrayNode servers = Json.array();
-        for (StoredObject node : feed.list(FeedFilter.of(Resources.NODES)).objects()) {
-            if (node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)) {
-                for (JsonNode address : node.tree().path("status").path("addresses")) {
-                    if (Json.text(address, "type").equals("InternalIP")) {
-                        servers.add(Authority.of(Json.text(address, "address"), apiPort));
-                        break;
-                    }
-                }
-            }
-        }
-        return servers;
     }
 
     private CompletionStage<Answer> head(String node) {

@@ -1,0 +1,60 @@
+package dev.troupe.apiserver.gateway;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Authority;
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.httpserver.Answer;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.node.NodeLeaseService;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Answers the requests by which workers renew their leases. Their cost does not depend on the number of workers. */
+final class LeaseRequests {
+    private final NodeLeaseService leases;
+    private final int apiPort;
+
+    /** The API of each control node as {@code host:port}, by the node's name. */
+    private final Map<String, String> servers = new ConcurrentSkipListMap<>();
+
+    /** @param apiPort the port of the API on control nodes */
+    LeaseRequests(ChangeFeed feed, NodeLeaseService leases, int apiPort) {
+        this.leases = leases;
+        this.apiPort = apiPort;
+        feed.follow(
+                FeedFilter.of(Resources.NODES)
+                        .matching(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)),
+                this::controlNodeChanged);
+    }
+
+    private void controlNodeChanged(Change change) {
+        String name = change.object().key().name();
+        String address = change.object().asNode().status().internalIP();
+        if (change.type() == Change.Type.DELETED || address.isEmpty()) {
+            servers.remove(name);
+        } else {
+            servers.put(name, Authority.of(address, apiPort));
+        }
+    }
+
+    void renew(String node, RequestContext requestContext) {
+        requestContext.send(leases.renew(node).thenApply(lasting -> {
+            ObjectNode answer = Json.object().put("leaseMillis", lasting.toMillis());
+            ArrayNode addresses = answer.putArray("servers");
+            servers.values().forEach(addresses::add);
+            return Answer.json(200, answer);
+        }));
+    }
+
+    /** The worker stops in order. */
+    void leave(String node, RequestContext requestContext) {
+        leases.leave(node);
+        requestContext.send(Answer.json(200, Json.object()));
+    }
+}
