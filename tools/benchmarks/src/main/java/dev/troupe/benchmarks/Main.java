@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             DaemonSetsBenchmark.class,
             QuotasBenchmark.class,
             ClaimsBenchmark.class,
+            RolloutBenchmark.class,
             PlanBenchmark.class,
             CustomResourcesBenchmark.class,
             VolumesBenchmark.class,

@@ -33,6 +33,8 @@ public final class Http2Client implements AutoCloseable {
     private static final int SILENCE_SECONDS = 60;
     private static final int HTTPS = 443;
     private static final int FIRST_FAILURE = 400;
+    private static final int TOO_MANY = 429;
+    private static final int RETRY_MILLIS = 100;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Vertx vertx = EventLoops.startForClients(1);
@@ -92,6 +94,20 @@ public final class Http2Client implements AutoCloseable {
     /** Runs on the client's thread. */
     void execute(Runnable action) {
         loop.runOnContext(begun -> action.run());
+    }
+
+    /** Sends a request and reads its response; repeats it while the server is too busy. Call this on the client's thread. */
+    public Future<Void> exchange(int number, Call call) {
+        return sendPatiently(number, call)
+                .compose(response -> response.handler(chunk -> {}).end());
+    }
+
+    /** As {@link #send}, but repeats a request that is refused with 429. */
+    Future<HttpClientResponse> sendPatiently(int number, Call call) {
+        return send(number, call)
+                .recover(failure -> failure instanceof ApiClient.Refused refused && refused.status() == TOO_MANY
+                        ? vertx.timer(RETRY_MILLIS).compose(waited -> sendPatiently(number, call))
+                        : Future.failedFuture(failure));
     }
 
     /** Fails for an error response. Call this on the client's thread. */
