@@ -5,6 +5,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.feed.KeyOrder;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -138,19 +140,29 @@ final class FeedView {
         return list(filter, null);
     }
 
+    ChangeFeed.Part listAfter(FeedFilter filter, ResourceKey after, int about) {
+        return list(filter, after, about, null);
+    }
+
     /** Lists objects, and registers a subscription at exactly the revision of the list. */
     ChangeFeed.Listing listAndRegister(FeedSubscription subscription) {
         return list(subscription.filter(), subscription);
+    }
+
+    private ChangeFeed.Listing list(FeedFilter filter, @Nullable FeedSubscription registering) {
+        ChangeFeed.Part all = list(filter, null, Integer.MAX_VALUE, registering);
+        return new ChangeFeed.Listing(all.revision(), all.objects());
     }
 
     /**
      * Collects objects without blocking the feed, so the result may mix several revisions. The rows applied meanwhile
      * then update it to one revision; objects without such rows did not change.
      */
-    private ChangeFeed.Listing list(FeedFilter filter, @Nullable FeedSubscription registering) {
+    private ChangeFeed.Part list(
+            FeedFilter filter, @Nullable ResourceKey after, int most, @Nullable FeedSubscription registering) {
         while (true) {
             long before = head;
-            List<StoredObject> found = objects.matching(filter);
+            List<StoredObject> found = objects.matching(filter, after, most);
             List<WatchCacheEvent> meanwhile;
             long now;
             synchronized (lock) {
@@ -163,25 +175,17 @@ final class FeedView {
                     routes.add(registering);
                 }
             }
-            return new ChangeFeed.Listing(now, broughtUp(found, meanwhile, filter));
-        }
-    }
-
-    private static List<StoredObject> broughtUp(
-            List<StoredObject> found, List<WatchCacheEvent> rows, FeedFilter filter) {
-        if (rows.isEmpty()) {
-            return found;
-        }
-        TreeMap<ResourceKey, StoredObject> objects = new TreeMap<>();
-        found.forEach(object -> objects.put(object.key(), object));
-        for (WatchCacheEvent row : rows) {
-            if (row.exists() && filter.test(row.object())) {
-                objects.put(row.object().key(), row.object());
-            } else {
-                objects.remove(row.object().key());
+            ResourceKey last = found.size() < most ? null : found.getLast().key();
+            SortedMap<ResourceKey, Optional<StoredObject>> changes = new TreeMap<>();
+            for (WatchCacheEvent row : meanwhile) {
+                StoredObject object = row.object();
+                if (KeyOrder.isBetween(object.key(), after, last)) {
+                    changes.put(
+                            object.key(), row.exists() && filter.test(object) ? Optional.of(object) : Optional.empty());
+                }
             }
+            return new ChangeFeed.Part(now, KeyOrder.with(found, changes), last);
         }
-        return List.copyOf(objects.values());
     }
 
     /**

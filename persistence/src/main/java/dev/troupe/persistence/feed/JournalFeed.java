@@ -216,6 +216,11 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     }
 
     @Override
+    public Part listAfter(FeedFilter filter, ResourceKey after, int about) {
+        return view.listAfter(filter, after, about);
+    }
+
+    @Override
     public Subscription subscribe(FeedFilter filter, long fromRevision, Subscriber subscriber) {
         FeedSubscription subscription = new FeedSubscription(filter, subscriber, this, fromRevision);
         if (fromRevision == 0) {

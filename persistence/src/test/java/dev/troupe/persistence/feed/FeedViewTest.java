@@ -2,6 +2,7 @@ package dev.troupe.persistence.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.support.Entries;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -63,9 +65,61 @@ class FeedViewTest {
             ChangeFeed.Listing listing = view.list(FeedFilter.of("configmaps"));
             revision = listing.revision();
             assertThat(describe(listing.objects())).isEqualTo(expected.get((int) revision));
+            assertPartsAreConsistent(view, expected);
             lists++;
         }
         return lists;
+    }
+
+    /** Two parts of one revision are the whole list. */
+    private static void assertPartsAreConsistent(FeedView view, List<String> expected) {
+        FeedFilter filter = FeedFilter.of("configmaps");
+        ChangeFeed.Part first = view.listAfter(filter, new ResourceKey("configmaps", "a", "a"), NAMES / 4);
+        List<StoredObject> all = new ArrayList<>(first.objects());
+        if (first.last() != null) {
+            ChangeFeed.Part rest = view.listAfter(filter, first.last(), NAMES + 1);
+            if (rest.revision() != first.revision()) {
+                return;
+            }
+            all.addAll(rest.objects());
+        }
+        assertThat(describe(all)).isEqualTo(expected.get((int) first.revision()));
+    }
+
+    @Test
+    void theListOfANodeFollowsItsPods() {
+        FeedView view = new FeedView(10, 1L << 30);
+        view.startAt(0);
+        view.apply(List.of(
+                pod(1, ChangeType.CREATED, "bound-later", ""),
+                pod(2, ChangeType.CREATED, "deleted", "a"),
+                pod(3, ChangeType.CREATED, "moved", "a"),
+                pod(4, ChangeType.CREATED, "changed", "a"),
+                pod(5, ChangeType.CREATED, "unbound", ""),
+                pod(6, ChangeType.UPDATED, "bound-later", "a"),
+                pod(7, ChangeType.DELETED, "deleted", "a"),
+                pod(8, ChangeType.UPDATED, "moved", "b"),
+                pod(9, ChangeType.UPDATED, "changed", "a")));
+
+        FeedFilter pods = FeedFilter.of("pods");
+        assertThat(revisions(view, pods.onNode("a"))).containsExactly(6L, 9L);
+        assertThat(revisions(view, pods.onNode("a").inNamespace("default").named("changed")))
+                .containsExactly(9L);
+        assertThat(revisions(view, pods.onNode("a").inNamespace("other"))).isEmpty();
+        assertThat(revisions(view, pods.onNode("b"))).containsExactly(8L);
+        assertThat(revisions(view, pods.onNode(""))).containsExactly(5L);
+    }
+
+    private static CommittedRow pod(long revision, ChangeType type, String name, String node) {
+        ResourceKey key = new ResourceKey("pods", "default", name);
+        ObjectNode pod = Entries.object(key, Map.of(), "").tree();
+        pod.putObject("spec").put("nodeName", node);
+        return new CommittedRow(
+                revision, key.path(), revision, type, StoredObject.of(key, pod).at(revision));
+    }
+
+    private static List<Long> revisions(FeedView view, FeedFilter filter) {
+        return view.list(filter).objects().stream().map(StoredObject::revision).toList();
     }
 
     /** Random creations, changes and deletions; returns the state after each. */

@@ -5,6 +5,7 @@ import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's view of the cluster: the current objects, a window of recent rows, and every new row in revision order.
@@ -28,6 +29,25 @@ public interface ChangeFeed {
     Listing list(FeedFilter filter);
 
     /**
+     * A part of {@link #list}, which need not read the other objects.
+     *
+     * @param after the key after which it begins; of the filter's resource
+     * @param about how many objects it should have, at least 1; it may have more or fewer
+     */
+    default Part listAfter(FeedFilter filter, ResourceKey after, int about) {
+        Listing all = list(filter);
+        List<StoredObject> rest = all.objects().stream()
+                .filter(object -> object.key().compareTo(after) > 0)
+                .toList();
+        return rest.size() < about
+                ? new Part(all.revision(), rest, null)
+                : new Part(
+                        all.revision(),
+                        rest.subList(0, about),
+                        rest.get(about - 1).key());
+    }
+
+    /**
      * Subscribes to changes after {@code fromRevision}. Rows between it and the head are delivered first.
      *
      * @param fromRevision 0 first delivers all existing objects as ADDED, then {@link Subscriber#synced}, then changes
@@ -49,6 +69,17 @@ public interface ChangeFeed {
      * @param revision the revision of this state
      */
     record Listing(long revision, List<StoredObject> objects) {}
+
+    /**
+     * All matching objects in a range of keys.
+     *
+     * @param revision the revision of this state
+     * @param last the last key of the range, which need not have an object; null if the range has no end
+     */
+    record Part(
+            long revision,
+            List<StoredObject> objects,
+            @Nullable ResourceKey last) {}
 
     /** Receives changes on the feed's thread, in revision order; must not block or throw. */
     interface Subscriber {

@@ -1,0 +1,48 @@
+package dev.troupe.protocol.feed;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.StoredObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * A few values of each object of a resource, for those who need them from all objects again and again. An object is parsed
+ * once after each change, and only when somebody asks. Thread-safe.
+ *
+ * @param <T> what is read from an object; immutable
+ */
+public final class Extracts<T> {
+    private final ChangeFeed feed;
+    private final FeedFilter filter;
+    private final Function<StoredObject, T> extract;
+    private volatile Map<ResourceKey, Extract<T>> known = Map.of();
+
+    private record Extract<T>(long revision, T value) {}
+
+    public Extracts(ChangeFeed feed, FeedFilter filter, Function<StoredObject, T> extract) {
+        this.feed = feed;
+        this.filter = filter;
+        this.extract = extract;
+    }
+
+    /** The values of the objects that the feed has now, in key order. */
+    public List<T> all() {
+        List<StoredObject> objects = feed.list(filter).objects();
+        Map<ResourceKey, Extract<T>> before = known;
+        Map<ResourceKey, Extract<T>> now = HashMap.newHashMap(objects.size());
+        List<T> values = new ArrayList<>(objects.size());
+        for (StoredObject object : objects) {
+            Extract<T> found = before.get(object.key());
+            if (found == null || found.revision() != object.revision()) {
+                found = new Extract<>(object.revision(), extract.apply(object));
+            }
+            now.put(object.key(), found);
+            values.add(found.value());
+        }
+        known = now;
+        return values;
+    }
+}
