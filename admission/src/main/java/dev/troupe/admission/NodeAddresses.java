@@ -9,6 +9,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.Extracts;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.EncryptionKeys;
@@ -27,10 +28,20 @@ import java.util.Set;
 final class NodeAddresses {
     private final ChangeFeed feed;
     private final NodeJoinService admission;
+    private final Extracts<Reported> nodes;
+
+    /** What no other node may report too. */
+    private record Reported(String node, List<String> addresses, String key) {
+        static Reported of(StoredObject node) {
+            return new Reported(
+                    node.key().name(), canonical(node.view()), node.metadata().annotation(EncryptionKeys.PUBLIC_KEY));
+        }
+    }
 
     NodeAddresses(ChangeFeed feed, NodeJoinService admission) {
         this.feed = feed;
         this.admission = admission;
+        this.nodes = new Extracts<>(feed, FeedFilter.of(Resources.NODES), Reported::of);
     }
 
     /**
@@ -41,10 +52,10 @@ final class NodeAddresses {
         if (!status.isObject()) {
             return;
         }
-        JsonNode pod = feed.find(key).map(StoredObject::tree).orElseThrow();
+        JsonNode pod = feed.find(key).map(StoredObject::view).orElseThrow();
         JsonNode before = pod.path("status");
         Optional<JsonNode> machine =
-                feed.find(ResourceKey.clusterScoped(Resources.NODES, node)).map(StoredObject::tree);
+                feed.find(ResourceKey.clusterScoped(Resources.NODES, node)).map(StoredObject::view);
         List<String> own = machine.map(NodeAddresses::internal).orElse(List.of());
         for (String address : named(status, before, "hostIP")) {
             if (!own.contains(address)) {
@@ -86,25 +97,18 @@ final class NodeAddresses {
         if (named.isEmpty()) {
             return;
         }
-        List<String> before = feed.find(key).map(own -> canonical(own.tree())).orElse(List.of());
+        List<String> before = feed.find(key).map(own -> canonical(own.view())).orElse(List.of());
         for (String address : named) {
             Optional<String> reservation = before.contains(address) ? Optional.empty() : admission.reservation(address);
             if (reservation.isPresent()) {
                 throw refused(node, key, address, "its own: " + reservation.get());
             }
         }
-        for (StoredObject other : feed.list(FeedFilter.of(Resources.NODES)).objects()) {
-            if (!other.key().name().equals(node)) {
-                canonical(other.tree()).stream()
-                        .filter(named::contains)
-                        .findFirst()
-                        .ifPresent(taken -> {
-                            throw refused(
-                                    node,
-                                    key,
-                                    taken,
-                                    "its own, but node \"" + other.key().name() + "\"'s");
-                        });
+        for (Reported other : nodes.all()) {
+            if (!other.node().equals(node)) {
+                other.addresses().stream().filter(named::contains).findFirst().ifPresent(taken -> {
+                    throw refused(node, key, taken, "its own, but node \"" + other.node() + "\"'s");
+                });
             }
         }
     }
@@ -113,9 +117,7 @@ final class NodeAddresses {
     void checkKey(String node, ResourceKey key, JsonNode object) {
         String named = ObjectMetaView.of(object).annotation(EncryptionKeys.PUBLIC_KEY);
         if (!named.isEmpty()
-                && feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
-                        .filter(other -> !other.key().name().equals(node))
-                        .anyMatch(other -> named.equals(other.metadata().annotation(EncryptionKeys.PUBLIC_KEY)))) {
+                && nodes.all().stream().anyMatch(other -> !other.node().equals(node) && named.equals(other.key()))) {
             throw refused(node, key, named, "its own");
         }
     }

@@ -192,7 +192,7 @@ final class ApiHandler {
                 .audit()
                 .actsAs(impersonation.caller(user, request.headers(), info, requestContext.query()));
         if (!caller.user().equals(Authenticator.ANONYMOUS.user())) {
-            connections.known(request.connection());
+            connections.known(request.connection(), user);
         }
         RequestTimeout.check(info, requestContext.query());
         if (past == null) {

@@ -60,6 +60,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private Peers peers = new Peers(List.of(), new TreeMap<>());
     private List<NodeFamily> families;
     private boolean complete;
+    private boolean nodesChanged;
     private boolean busy;
     private boolean again;
     private int failures;
@@ -70,6 +71,9 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private record Changed(Change change) implements Command {}
 
     private record Complete() implements Command {}
+
+    /** Follows the changes that are in the mailbox, so that the peers are computed once for all of them. */
+    private record NodesChanged() implements Command {}
 
     private record KernelChanged() implements Command {}
 
@@ -136,6 +140,12 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                 parts.peers().accept(peers.peers());
                 look();
             }
+            case NodesChanged changed -> {
+                nodesChanged = false;
+                if (complete && updatePeers()) {
+                    look();
+                }
+            }
             case KernelChanged changed -> {
                 if (!timers.isTimerActive("look")) {
                     timers.startSingleTimer("look", new Look(), BURST);
@@ -152,8 +162,9 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                 ? null
                 : PeerClaim.of(change.object().asNode());
         PeerClaim former = node == null ? nodes.remove(name) : nodes.put(name, node);
-        if (complete && !Objects.equals(node, former) && updatePeers()) {
-            look();
+        if (complete && !Objects.equals(node, former) && !nodesChanged) {
+            nodesChanged = true;
+            getContext().getSelf().tell(new NodesChanged());
         }
     }
 

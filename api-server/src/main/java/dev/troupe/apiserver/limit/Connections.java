@@ -2,6 +2,7 @@ package dev.troupe.apiserver.limit;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.httpproxy.TcpKeepAlive;
+import dev.troupe.protocol.object.UserInfo;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * Limits the connections to a server, including those in the TLS handshake. At the limit, a new connection replaces one
  * without active requests: preferably an unauthenticated one, and of these the one that has been idle for longest. So a
  * client that opens too many connections loses them to others, and a watch is never closed.
+ * Nor is a node's connection, which is idle between the requests for its lease.
  */
 @ChannelHandler.Sharable
 public final class Connections extends ChannelInboundHandlerAdapter {
@@ -44,6 +46,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     private final long idleNanos;
     private final LongSupplier clock;
     private final Set<Use> open = new HashSet<>();
+    private final AcceptPace pace = new AcceptPace();
     private long toldAt;
 
     /**
@@ -66,6 +69,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
         private final LongSupplier clock;
         private final AtomicInteger requests = new AtomicInteger();
         private volatile boolean known;
+        private volatile boolean ofNode;
         private volatile long quietSince;
         private volatile long newestRequest;
         private volatile @Nullable HttpConnection http;
@@ -147,12 +151,13 @@ public final class Connections extends ChannelInboundHandlerAdapter {
             }
         });
         context.fireChannelRead(message);
+        pace.accepted(context.channel(), channel);
     }
 
     private @Nullable Use quietest() {
         Use found = null;
         for (Use use : open) {
-            if (use.isQuiet() && (found == null || use.goesBefore(found))) {
+            if (use.isQuiet() && !use.ofNode && (found == null || use.goesBefore(found))) {
                 found = use;
             }
         }
@@ -169,9 +174,10 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     }
 
     /** An authenticated client has sent a request on this connection. */
-    public void known(HttpConnection connection) {
+    public void known(HttpConnection connection, UserInfo client) {
         Use use = use(connection);
         if (use != null && !use.known) {
+            use.ofNode = client.groups().contains(UserInfo.NODES);
             use.known = true;
         }
     }

@@ -37,6 +37,11 @@ final class NodeUsages implements ResourceMetrics {
     /** Nodes measure less often than this. */
     private static final Duration REUSE = Duration.ofSeconds(3);
 
+    /** Each request is a TLS handshake on an event loop, so the answers of many nodes are used for longer. */
+    private static final Duration REUSE_PER_NODE = Duration.ofMillis(30);
+
+    private static final Duration LONGEST_REUSE = Duration.ofSeconds(30);
+
     private static final String SUMMARY = "/stats/summary?" + UsageSummary.BRIEF + "=true";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeUsages.class);
@@ -49,10 +54,11 @@ final class NodeUsages implements ResourceMetrics {
     private final EndpointRequests endpoints;
     private final InstantSource clock;
     private final Map<String, Asked> asked = new ConcurrentHashMap<>();
+    private final RequestPace pace = new RequestPace(16, Duration.ofMillis(100), Thread::startVirtualThread);
 
     private record Asked(Instant at, CompletableFuture<Optional<NodeUsage>> answer) {
-        boolean isCurrent(Instant now) {
-            return now.isBefore(at.plus(REUSE)) && !now.isBefore(at);
+        boolean isCurrent(Instant now, Duration reuse) {
+            return !answer.isDone() || (now.isBefore(at.plus(reuse)) && !now.isBefore(at));
         }
     }
 
@@ -71,10 +77,12 @@ final class NodeUsages implements ResourceMetrics {
     @Override
     public CompletionStage<List<NodeUsage>> of(Set<String> nodes) {
         Instant now = clock.instant();
-        asked.values().removeIf(old -> !old.isCurrent(now));
+        Duration reuse = Duration.ofMillis(
+                Math.clamp(asked.size() * REUSE_PER_NODE.toMillis(), REUSE.toMillis(), LONGEST_REUSE.toMillis()));
+        asked.values().removeIf(old -> !old.isCurrent(now, reuse));
         List<CompletableFuture<Optional<NodeUsage>>> answers = new ArrayList<>();
         for (String node : nodes) {
-            answers.add(asked.computeIfAbsent(node, name -> new Asked(now, ask(name)))
+            answers.add(asked.computeIfAbsent(node, name -> new Asked(now, pace.run(() -> ask(name))))
                     .answer());
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))

@@ -56,6 +56,20 @@ class ConnectionsTest {
     }
 
     @Test
+    void aHerdOfConnectionsWaitsForTheEventLoop() {
+        for (int i = 1; i < AcceptPace.AT_ONCE; i++) {
+            accept(ADDRESS);
+        }
+        assertThat(server.config().isAutoRead()).isTrue();
+
+        Accepted last = accept(ADDRESS);
+        assertThat(server.config().isAutoRead()).isFalse();
+
+        last.runPendingTasks();
+        assertThat(server.config().isAutoRead()).isTrue();
+    }
+
+    @Test
     void noConnectionOutlivesItsAddress() {
         Accepted silent = accept(ADDRESS);
         CompletableFuture<Void> drained = connections.drain(ADDRESS, AT_MOST).toCompletableFuture();

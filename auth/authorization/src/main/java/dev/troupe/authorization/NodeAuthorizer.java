@@ -191,8 +191,14 @@ public final class NodeAuthorizer {
 
     private boolean isReferenced(ResourceKey key, String node) {
         FeedFilter pods = FeedFilter.of(Resources.PODS).onNode(node).inNamespace(key.namespace());
-        return feed.list(pods).objects().stream()
-                .anyMatch(pod -> PodObjectReferences.of(pod.as(Pod.class)).contains(key));
+        return feed.list(pods).objects().stream().anyMatch(pod -> refersTo(pod, key));
+    }
+
+    /** Each pod's token is asked for by its account, which is found without reading the whole pod. */
+    private static boolean refersTo(StoredObject pod, ResourceKey key) {
+        return key.resource().equals(Resources.SERVICE_ACCOUNTS)
+                ? Json.text(pod.view().path("spec"), "serviceAccountName").equals(key.name())
+                : PodObjectReferences.of(pod.as(Pod.class)).contains(key);
     }
 
     /** Nodes write the size of volumes whose file systems they have enlarged. */

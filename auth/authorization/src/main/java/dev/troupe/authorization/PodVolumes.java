@@ -30,7 +30,7 @@ public record PodVolumes(ChangeFeed feed) {
      * @param audience empty for the API server
      */
     public boolean needToken(StoredObject pod, String audience) {
-        JsonNode volumes = pod.tree().path("spec").path("volumes");
+        JsonNode volumes = pod.view().path("spec").path("volumes");
         boolean projected = volumes.valueStream()
                 .flatMap(volume -> volume.at("/projected/sources").valueStream())
                 .map(source -> source.path("serviceAccountToken"))

@@ -43,6 +43,9 @@ public final class TokenIssuer {
     private final SigningKeys keys;
     private final ChangeFeed feed;
     private final InstantSource clock;
+    private volatile @Nullable Signer last;
+
+    private record Signer(RSAKey key, RSASSASigner signer) {}
 
     /** @param issuer the {@code iss} of all tokens, and their audience unless another one is requested */
     public TokenIssuer(String issuer, SigningKeys keys, ChangeFeed feed, InstantSource clock) {
@@ -138,12 +141,12 @@ public final class TokenIssuer {
         }
         claims.put(bound.kind().toLowerCase(Locale.ROOT), reference(object));
         if (bound.kind().equals("Pod")) {
-            String runsAs = Json.text(object.tree().path("spec"), "serviceAccountName");
+            String runsAs = Json.text(object.view().path("spec"), "serviceAccountName");
             if (!runsAs.equals(account.key().name())) {
                 throw ApiException.badRequest("cannot bind token for serviceaccount \""
                         + account.key().name() + "\" to pod running with different serviceaccount name.");
             }
-            String node = Json.text(object.tree().path("spec"), "nodeName");
+            String node = object.header().nodeName();
             if (!node.isEmpty()) {
                 feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
                         .ifPresent(found -> claims.put("node", reference(found)));
@@ -165,10 +168,20 @@ public final class TokenIssuer {
         SignedJWT token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(), claims);
         try {
-            token.sign(new RSASSASigner(key));
+            token.sign(signer(key));
         } catch (JOSEException e) {
             throw new IllegalStateException("cannot sign with key " + key.getKeyID(), e);
         }
         return token.serialize();
+    }
+
+    /** The JDK keeps what it has computed for a private key only as long as the key's object exists. */
+    private RSASSASigner signer(RSAKey key) throws JOSEException {
+        Signer known = last;
+        if (known == null || !known.key().equals(key)) {
+            known = new Signer(key, new RSASSASigner(key));
+            last = known;
+        }
+        return known.signer();
     }
 }

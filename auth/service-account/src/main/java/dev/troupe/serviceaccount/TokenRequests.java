@@ -16,6 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Issues tokens for writes of {@code serviceaccounts/token}, which store nothing, and forwards all other requests. */
@@ -27,9 +31,26 @@ public final class TokenRequests implements ObjectClient {
     private final ObjectClient objects;
     private final TokenIssuer issuer;
 
+    /** A signature takes milliseconds, and each new pod needs one. On the entities' threads they would delay all requests. */
+    private final Executor signers = signers();
+
     public TokenRequests(ObjectClient objects, TokenIssuer issuer) {
         this.objects = objects;
         this.issuer = issuer;
+    }
+
+    /** Threads for half of the cores, while there is work. Flow control limits the number of waiting requests. */
+    private static Executor signers() {
+        int most = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                most,
+                most,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("troupe-tokens").factory());
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
     }
 
     @Override
@@ -44,7 +65,7 @@ public final class TokenRequests implements ObjectClient {
                 && update.key().resource().equals(Resources.SERVICE_ACCOUNTS);
         return forToken
                 ? objects.get(request.key())
-                        .thenApply(account -> answer(account, ((WriteRequest.Update) request).object()))
+                        .thenApplyAsync(account -> answer(account, ((WriteRequest.Update) request).object()), signers)
                 : objects.write(request);
     }
 

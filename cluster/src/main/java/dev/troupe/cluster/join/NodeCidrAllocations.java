@@ -1,7 +1,9 @@
 package dev.troupe.cluster.join;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,8 +37,9 @@ record NodeCidrAllocations(SortedMap<String, Integer> byName) {
 
     /** The lowest free number; empty if all of {@code 1…last} are taken. */
     OptionalInt free(int last) {
+        Set<Integer> taken = new HashSet<>(byName.values());
         for (int number = 1; number <= last; number++) {
-            if (!byName.containsValue(number)) {
+            if (!taken.contains(number)) {
                 return OptionalInt.of(number);
             }
         }

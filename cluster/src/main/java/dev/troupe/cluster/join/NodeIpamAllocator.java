@@ -52,11 +52,12 @@ final class NodeIpamAllocator {
     }
 
     /**
-     * Returns the number of the node with this name; assigns one if it has none. Blocks.
+     * Returns the number of the node with this name; assigns one if it has none. Blocks, also while another machine
+     * gets its number here: of many writes at the same time, all but one would fail.
      *
      * @throws ApiException 409 if no number is left, 504 if other writes always came first
      */
-    int claim(String name) {
+    synchronized int claim(String name) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<ObjectNode> kept = read();
             NodeCidrAllocations numbers = kept.map(NodeIpamAllocator::numbers)

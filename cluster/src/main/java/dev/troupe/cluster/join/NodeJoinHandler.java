@@ -10,6 +10,7 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.authentication.BootstrapTokenSecret;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.pki.CertificateAuthority;
@@ -19,6 +20,7 @@ import dev.troupe.pki.Pki;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.Extracts;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.join.JoinRequest;
@@ -59,6 +61,18 @@ public final class NodeJoinHandler implements NodeJoinService {
     private final Parts parts;
     private final NodeIpamAllocator numbers;
     private final ReservedNames reserved;
+    private final Extracts<Occupied> nodes;
+
+    /** The addresses of a Node, in their canonical notation, and its subnet as it is written. */
+    private record Occupied(String node, List<String> addresses, String podSubnet) {
+        static Occupied of(StoredObject object) {
+            NodeView node = object.asNode();
+            return new Occupied(
+                    object.key().name(),
+                    node.status().addresses().stream().map(Authority::canonical).toList(),
+                    node.spec().podCIDR());
+        }
+    }
 
     /**
      * The settings and dependencies of a handler.
@@ -87,6 +101,7 @@ public final class NodeJoinHandler implements NodeJoinService {
         this.settings = settings;
         this.network = network;
         this.parts = parts;
+        this.nodes = new Extracts<>(parts.feed(), FeedFilter.of(Resources.NODES), Occupied::of);
         this.numbers = new NodeIpamAllocator(
                 parts.objects(), parts.clock(), network, parts.name(), primary.number(parts.podSubnet()));
         Set<String> api = new HashSet<>(settings.certificateNames());
@@ -180,9 +195,9 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
         // The nodes of a local cluster have theirs from its configuration.
         return !known.byName().containsValue(part.getAsInt())
-                && parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
-                        .filter(other -> !other.key().name().equals(node))
-                        .flatMap(other -> IpNetwork.read(other.asNode().spec().podCIDR()).stream())
+                && nodes.all().stream()
+                        .filter(other -> !other.node().equals(node))
+                        .flatMap(other -> IpNetwork.read(other.podSubnet()).stream())
                         .map(network.current().podRanges().getFirst()::numberOf)
                         .noneMatch(part::equals);
     }
@@ -296,10 +311,9 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
         Set<String> taken = new HashSet<>();
         taken.add(parts.address());
-        for (StoredObject node :
-                parts.feed().list(FeedFilter.of(Resources.NODES)).objects()) {
-            if (!node.key().equals(key)) {
-                addresses(node).stream().map(Authority::canonical).forEach(taken::add);
+        for (Occupied other : nodes.all()) {
+            if (!other.node().equals(request.name())) {
+                taken.addAll(other.addresses());
             }
         }
         for (String address : request.addresses()) {
@@ -336,10 +350,6 @@ public final class NodeJoinHandler implements NodeJoinService {
 
     private static boolean isReady(StoredObject node) {
         return node.asNode().isWorking();
-    }
-
-    private static List<String> addresses(StoredObject node) {
-        return node.asNode().status().addresses();
     }
 
     private static ApiException refused(int code, String reason, String message) {

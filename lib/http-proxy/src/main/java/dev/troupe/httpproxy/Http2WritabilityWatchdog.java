@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Http2WritabilityWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Http2WritabilityWatchdog.class);
-    private static final int POLL_INTERVAL_MILLIS = 500;
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private Http2WritabilityWatchdog() {}
 
@@ -33,9 +33,10 @@ public final class Http2WritabilityWatchdog {
             ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
             if (http2 != null) {
                 Http2ConnectionHandler handler = (Http2ConnectionHandler) http2.handler();
+                // All connections are checked at the same moments: waking the event loop costs more than a check.
+                long first = INTERVAL_NANOS - Math.floorMod(System.nanoTime(), INTERVAL_NANOS);
                 ScheduledFuture<?> looks = channel.eventLoop()
-                        .scheduleWithFixedDelay(
-                                () -> look(handler), POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                        .scheduleAtFixedRate(() -> look(handler), first, INTERVAL_NANOS, TimeUnit.NANOSECONDS);
                 channel.closeFuture().addListener(closed -> looks.cancel(false));
             }
         }

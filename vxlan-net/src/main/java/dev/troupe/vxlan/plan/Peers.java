@@ -10,10 +10,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peers that Node objects describe.
@@ -61,16 +64,26 @@ public record Peers(List<Peer> peers, SortedMap<String, String> refused) {
     private static final class Claims {
         private final IpRanges network;
         private final IpFamily underlay;
-        private final List<IpNetwork> subnets = new ArrayList<>();
+        /** By their first addresses; none overlaps another. */
+        private final NavigableMap<IpAddress, IpNetwork> subnets = new TreeMap<>();
+
         private final Set<String> addresses = new HashSet<>();
         private final Set<String> macs = new HashSet<>();
 
         Claims(Vtep own, IpRanges network) {
             this.underlay = own.underlayFamily();
             this.network = network;
-            subnets.addAll(own.subnets().networks());
+            reserve(own.subnets());
             addresses.add(own.underlayAddress());
             macs.add(own.mac());
+        }
+
+        private void reserve(IpRanges ranges) {
+            ranges.networks().forEach(subnet -> subnets.put(subnet.base(), subnet));
+        }
+
+        private static boolean overlaps(IpNetwork subnet, Map.@Nullable Entry<IpAddress, IpNetwork> neighbour) {
+            return neighbour != null && subnet.overlaps(neighbour.getValue());
         }
 
         /** Why the peer's claims conflict; without a conflict they are reserved for it. */
@@ -79,7 +92,8 @@ public record Peers(List<Peer> peers, SortedMap<String, String> refused) {
                 if (network.networks().stream().noneMatch(range -> range.contains(subnet))) {
                     return Optional.of("its subnet " + subnet + " is not in the pod network " + network);
                 }
-                if (subnets.stream().anyMatch(subnet::overlaps)) {
+                if (overlaps(subnet, subnets.floorEntry(subnet.base()))
+                        || overlaps(subnet, subnets.higherEntry(subnet.base()))) {
                     return Optional.of("its subnet " + subnet + " overlaps another node's");
                 }
             }
@@ -90,7 +104,7 @@ public record Peers(List<Peer> peers, SortedMap<String, String> refused) {
             if (addresses.contains(peer.address()) || macs.contains(peer.mac())) {
                 return Optional.of("another node has its address " + peer.address() + " or " + peer.mac());
             }
-            subnets.addAll(peer.subnets().networks());
+            reserve(peer.subnets());
             addresses.add(peer.address());
             macs.add(peer.mac());
             return Optional.empty();

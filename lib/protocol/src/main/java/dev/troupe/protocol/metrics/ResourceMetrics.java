@@ -8,6 +8,6 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface ResourceMetrics {
 
-    /** Asks these nodes, all at the same time. Nodes that do not answer within seconds are missing in the result. */
+    /** Asks these nodes. Nodes that do not answer within seconds are missing in the result. */
     CompletionStage<List<NodeUsage>> of(Set<String> nodes);
 }
