@@ -18,12 +18,9 @@ import dev.troupe.protocol.object.UserInfo;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -43,14 +40,12 @@ public final class NodeGateway {
     private final ChangeFeed feed;
     private final LeaseRequests leases;
     private final NodeJoinService admission;
-    private final int queueEvents;
     private final Executor workers;
-    private final PeerPodProjection peers = new PeerPodProjection();
-    private final Map<String, Set<NodeFeedStream>> streams = new ConcurrentHashMap<>();
+    private final NodeFeeds feeds;
 
     /**
      * @param apiPort the port of the API on control nodes
-     * @param queueEvents the number of waiting events after which a worker's feed is closed
+     * @param queueEvents how many deletions a worker may be behind before its feed is closed
      * @param workers threads for blocking work
      */
     public NodeGateway(
@@ -63,7 +58,7 @@ public final class NodeGateway {
         this.feed = feed;
         this.leases = new LeaseRequests(feed, leases, apiPort);
         this.admission = admission;
-        this.queueEvents = queueEvents;
+        this.feeds = new NodeFeeds(feed, FeedLoop.onOwnThread(), queueEvents);
         this.workers = workers;
     }
 
@@ -122,7 +117,7 @@ public final class NodeGateway {
 
     private CompletionStage<Answer> head(String node) {
         return feed.catchUp().thenApply(head -> {
-            streams.getOrDefault(node, Set.of()).forEach(NodeFeedStream::requestHead);
+            feeds.tellHead(node, head);
             return Answer.json(200, Json.object().put("revision", head));
         });
     }
@@ -130,20 +125,14 @@ public final class NodeGateway {
     private void openFeed(String node, RequestContext requestContext) {
         Long sent = requestContext.query().number("atLeast");
         long atLeast = sent == null ? 0 : sent;
-        NodeFeedStream stream =
-                new NodeFeedStream(requestContext, feed, node, peers, queueEvents, ended -> remove(node, ended));
-        reached(atLeast)
-                .whenCompleteAsync(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                requestContext.fail(failure);
-                                return;
-                            }
-                            streams.computeIfAbsent(node, name -> ConcurrentHashMap.newKeySet())
-                                    .add(stream);
-                            stream.open();
-                        },
-                        workers);
+        NodeFeedStream stream = new NodeFeedStream(requestContext, FeedRequest.of(node, requestContext.query()), feeds);
+        reached(atLeast).whenComplete((done, failure) -> {
+            if (failure == null) {
+                stream.open();
+            } else {
+                requestContext.fail(failure);
+            }
+        });
     }
 
     /** If the database is unavailable, this control node uses its own state, unless that is older than the worker's. */
@@ -158,12 +147,5 @@ public final class NodeGateway {
                     }
                     return null;
                 });
-    }
-
-    private void remove(String node, NodeFeedStream stream) {
-        streams.computeIfPresent(node, (name, open) -> {
-            open.remove(stream);
-            return open.isEmpty() ? null : open;
-        });
     }
 }

@@ -6,19 +6,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The ConfigMaps, Secrets and RuntimeClasses that the pods and Ingresses of one node need. For one thread, except
- * {@link #isNeeded}.
- */
+/** The ConfigMaps, Secrets and RuntimeClasses that pods, Ingresses and Gateways need. For one thread. */
 final class NodeObjectGraph {
-    private static final Set<String> TOLD = Set.of(Resources.CONFIG_MAPS, Resources.SECRETS, Resources.RUNTIME_CLASSES);
+    static final Set<String> TOLD = Set.of(Resources.CONFIG_MAPS, Resources.SECRETS, Resources.RUNTIME_CLASSES);
 
     private final Map<String, Set<ResourceKey>> neededBy = new HashMap<>();
-    private final Map<ResourceKey, Integer> needed = new ConcurrentHashMap<>();
+    private final Map<ResourceKey, Integer> needed = new HashMap<>();
 
-    /** Whether any pod needs the object; thread-safe. */
+    /** Whether any pod needs the object. */
     boolean isNeeded(ResourceKey key) {
         return needed.containsKey(key);
     }

@@ -4,44 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The fields of other nodes' pods and of namespaces that workers may see: those that network policies use. They are the
- * same for all workers, so each pod is parsed once for any number of workers.
- */
+/** The fields of other nodes' pods and of namespaces that workers may see: those that network policies use. */
 final class PeerPodProjection {
-    private static final int REMEMBERED = 64;
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
-    private final Map<StoredObject, Optional<StoredObject>> recent = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<StoredObject, Optional<StoredObject>> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private PeerPodProjection() {}
 
-    /** The object as workers see it; empty for a pod without its own address, to which no policy applies. */
-    synchronized Optional<StoredObject> of(StoredObject object) {
-        Optional<StoredObject> known = recent.get(object);
-        if (known == null) {
-            known = (object.key().resource().equals(Resources.PODS)
-                            ? pod(object.tree())
-                            : Optional.of(namespace(object)))
-                    .map(tree -> StoredObject.of(object.key(), tree).at(object.revision()));
-            recent.put(object, known);
-        }
-        return known;
+    /** The pod as other workers see it; empty for one without its own address, to which no policy applies. */
+    static Optional<StoredObject> ofPod(StoredObject pod) {
+        return pod(pod.tree()).map(tree -> StoredObject.of(pod.key(), tree).at(pod.revision()));
     }
 
-    private static ObjectNode namespace(StoredObject namespace) {
-        return reduced(namespace.tree(), "Namespace");
+    static StoredObject ofNamespace(StoredObject namespace) {
+        return StoredObject.of(namespace.key(), reduced(namespace.tree(), "Namespace"))
+                .at(namespace.revision());
     }
 
     private static Optional<ObjectNode> pod(ObjectNode full) {

@@ -151,6 +151,8 @@ final class NodeGatewayTest {
     void tellsOfOthersPodsAndNamespacesWhatPoliciesAskOfThem() throws Exception {
         ResourceKey foreign = new ResourceKey("pods", "default", "foreign");
         server.cluster.create(WorkerFixture.object("Namespace", "", "team"));
+        server.cluster.create(
+                WorkerFixture.object("NetworkPolicy", "default", "any").put("apiVersion", "networking.k8s.io/v1"));
         try (Feed feed = worker.listen()) {
             untilSynced(feed);
             server.cluster.edit(
@@ -235,7 +237,7 @@ final class NodeGatewayTest {
             assertThat(Feed.text(feed.until(text -> !text.startsWith("HEAD"))))
                     .isEqualTo("ADDED ingresses.networking.k8s.io/second");
             server.cluster.remove(new ResourceKey("ingresses.networking.k8s.io", "default", "first"));
-            assertThat(Feed.text(feed.until(text -> !text.startsWith("HEAD")))).isEqualTo("DELETED secrets/b");
+            feed.until(text -> text.equals("DELETED secrets/b"));
         }
     }
 
@@ -280,6 +282,14 @@ final class NodeGatewayTest {
         assertThat(server.post("/troupe/nodes/w1/certificate", body).statusCode())
                 .as("an administrator has shown another certificate")
                 .isEqualTo(400);
+    }
+
+    @Test
+    void refusesAMalformedDigest() throws Exception {
+        for (String digest : List.of("AAAA", "!")) {
+            assertThat(worker.get("/troupe/nodes/w1/feed?resume=" + digest).statusCode())
+                    .isEqualTo(400);
+        }
     }
 
     @Test

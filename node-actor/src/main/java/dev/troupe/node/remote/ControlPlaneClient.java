@@ -12,18 +12,18 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -49,16 +49,20 @@ public final class ControlPlaneClient implements AutoCloseable {
     /** How long a replaced connection still accepts requests from callers that got it before the replacement. */
     private static final int LAST_REQUESTS_SECONDS = 10;
 
+    /** The reader is a virtual thread. In a long transfer it lets others run after so many lines. */
+    private static final int LINES_IN_A_ROW = 256;
+
     private static final int OK = 200;
     private static final int CREATED = 201;
 
     private final String node;
     private final ControlNodeAddresses servers;
     private final Supplier<SSLContext> tls;
+    private final Function<String, FeedLine> decoder;
     private final RemoteFeed feed = new RemoteFeed(this::committedHead);
     private final RemoteObjects objects = new RemoteObjects(this::server, feed);
     private final ScheduledExecutorService silence = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("troupe-silence").factory());
+            Thread.ofVirtual().name("troupe-silence").factory());
     /** The connection for requests: the one that reads the feed or, for a moment, its predecessor. */
     private final AtomicReference<@Nullable RestClient> current = new AtomicReference<>();
 
@@ -68,13 +72,22 @@ public final class ControlPlaneClient implements AutoCloseable {
     /** Attempts since the last connection. Only for the thread that reads the feed. */
     private int failures;
 
+    /** False after a delta that did not fit, for one connection. Only for the thread that reads the feed. */
+    private boolean deltas = true;
+
     private volatile long heardNanos;
+
+    /** The time that this node needs for a line is no silence of the control node. */
+    private volatile boolean applying;
+
     private volatile boolean open = true;
 
-    private ControlPlaneClient(String node, ControlNodeAddresses servers, Supplier<SSLContext> tls) {
+    private ControlPlaneClient(
+            String node, ControlNodeAddresses servers, Supplier<SSLContext> tls, Function<String, FeedLine> decoder) {
         this.node = node;
         this.servers = servers;
         this.tls = tls;
+        this.decoder = decoder;
     }
 
     /**
@@ -84,8 +97,18 @@ public final class ControlPlaneClient implements AutoCloseable {
      * @param tls presents this node's certificate and trusts the cluster's CA only; another one after a renewal
      */
     public static ControlPlaneClient connect(String node, ControlNodeAddresses servers, Supplier<SSLContext> tls) {
-        ControlPlaneClient plane = new ControlPlaneClient(node, servers, tls);
-        Thread.ofPlatform().daemon().name("troupe-feed").start(plane::run);
+        return connect(node, servers, tls, FeedLine::decode);
+    }
+
+    /**
+     * As {@link #connect(String, ControlNodeAddresses, Supplier)}, for many workers in one JVM.
+     *
+     * @param decoder {@link FeedLine#decode}, or a cache of its results; workers that get the same result share its object
+     */
+    public static ControlPlaneClient connect(
+            String node, ControlNodeAddresses servers, Supplier<SSLContext> tls, Function<String, FeedLine> decoder) {
+        ControlPlaneClient plane = new ControlPlaneClient(node, servers, tls, decoder);
+        Thread.ofVirtual().name("troupe-feed").start(plane::run);
         plane.silence.scheduleWithFixedDelay(plane::cutWhatIsSilent, 1, 1, TimeUnit.SECONDS);
         return plane;
     }
@@ -165,7 +188,8 @@ public final class ControlPlaneClient implements AutoCloseable {
                 listen(server);
                 LOG.info("this node's certificate was renewed, reconnecting with it");
                 continue;
-            } catch (IOException | UncheckedIOException | ApiException e) {
+            } catch (IOException | RuntimeException e) {
+                deltas &= !(e instanceof FeedLine.Mismatch);
                 String why = address + ": " + Failures.text(e);
                 if (open && !why.equals(last)) {
                     LOG.info("no connection to control node {}", why);
@@ -177,14 +201,18 @@ public final class ControlPlaneClient implements AutoCloseable {
             }
             server.close();
             current.compareAndSet(server, null);
-            LockSupport.parkNanos(RECONNECT.after(++failures).toNanos());
+            // Workers that have lost the same control node must not return in step.
+            long pause = RECONNECT.after(++failures).toNanos();
+            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(pause / 2, pause));
         }
     }
 
     /** Returns when the certificate was renewed. The connection then serves requests until another one replaces it. */
+    @SuppressWarnings("ThreadPriorityCheck") // nothing preempts a virtual thread
     private void listen(RestClient server) throws IOException, InterruptedException {
+        FeedSession session = new FeedSession(feed, revision -> accept(server, revision));
         HttpResponse<InputStream> response = server.get(GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast="
-                        + Math.max(feed.head(), servers.eraStart()))
+                        + Math.max(feed.head(), servers.eraStart()) + '&' + session.query(node, deltas))
                 .timeout(FIRST_WORD)
                 .streamInterruptibly();
         try (BufferedReader lines =
@@ -194,25 +222,17 @@ public final class ControlPlaneClient implements AutoCloseable {
             }
             heardNanos = System.nanoTime();
             reading = server;
-            List<String> existing = readExisting(lines);
-            LOG.info("connected to control node {}", server.server().getAuthority());
-            failures = 0;
-            RestClient before = current.getAndSet(server);
-            if (before != null) {
-                silence.schedule(before::closeWhenIdle, LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
-            }
-            feed.begin();
-            for (String line : existing) {
-                heardNanos = System.nanoTime();
-                feed.take(line);
-            }
-            existing.clear();
+            long count = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                heardNanos = System.nanoTime();
-                feed.take(line);
-                servers.saw(feed.head());
+                take(session, line);
                 if (!server.uses(tls.get())) {
+                    if (current.get() != server) {
+                        server.close();
+                    }
                     return;
+                }
+                if (++count % LINES_IN_A_ROW == 0) {
+                    Thread.yield();
                 }
             }
             throw new IOException("the feed has ended");
@@ -221,30 +241,34 @@ public final class ControlPlaneClient implements AutoCloseable {
         }
     }
 
-    /**
-     * The lines up to {@code SYNCED}, which is the first to show the control node's era. None counts before that is checked and
-     * stored: a former control node may not know that it is one, and would have this node start and stop pods.
-     */
-    private List<String> readExisting(BufferedReader lines) throws IOException {
-        List<String> existing = new ArrayList<>();
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+    private void take(FeedSession session, String line) throws IOException {
+        applying = true;
+        try {
+            session.take(decoder.apply(line));
+            servers.saw(feed.head());
+        } finally {
             heardNanos = System.nanoTime();
-            existing.add(line);
-            JsonNode candidate = line.contains(GatewayPaths.SYNCED_LINE) ? Json.read(line) : Json.object();
-            if (Json.text(candidate, "type").equals(GatewayPaths.SYNCED_LINE)) {
-                long revision = candidate.path("revision").asLong();
-                if (revision < servers.eraStart()) {
-                    throw new IOException("it is a former one: this worker knows a cluster that was restored from it");
-                }
-                servers.saw(revision);
-                return existing;
-            }
+            applying = false;
         }
-        throw new IOException("the feed has ended");
+    }
+
+    /** Checks and stores the control node's era, and sends requests to it from now on. */
+    private void accept(RestClient server, long revision) throws IOException {
+        if (revision < servers.eraStart()) {
+            throw new IOException("it is a former one: this worker knows a cluster that was restored from it");
+        }
+        servers.saw(revision);
+        LOG.info("connected to control node {}", server.server().getAuthority());
+        failures = 0;
+        deltas = true;
+        RestClient before = current.getAndSet(server);
+        if (before != null) {
+            silence.schedule(before::closeWhenIdle, LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     private void cutWhatIsSilent() {
-        if (System.nanoTime() - heardNanos > SILENCE_NANOS) {
+        if (!applying && System.nanoTime() - heardNanos > SILENCE_NANOS) {
             connections().forEach(server -> {
                 LOG.info(
                         "control node {} does not respond, closing the connection",

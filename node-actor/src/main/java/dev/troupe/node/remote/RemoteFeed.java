@@ -1,18 +1,16 @@
 package dev.troupe.node.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.CacheDigest;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.trace.Tracing;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The change feed of a worker: its Node, its pods and what these refer to, as a control node sends them. */
@@ -39,53 +38,45 @@ public final class RemoteFeed implements ChangeFeed {
      * @param committedHead requests the committed head from a control node, which also sends it here after all changes
      *     up to it
      */
-    RemoteFeed(Supplier<CompletableFuture<Long>> committedHead) {
+    public RemoteFeed(Supplier<CompletableFuture<Long>> committedHead) {
         this.committedHead = committedHead;
     }
 
-    /** A control node starts to send the existing objects. */
-    void begin() {
-        synchronized (mirror) {
-            mirror.begin();
-        }
+    /** A summary of the objects that the worker of this name has. */
+    CacheDigest digest(String node) {
+        return mirror.digest(node);
     }
 
-    /** Processes one line of the gateway's feed, see {@link GatewayPaths}. */
-    void take(String text) {
-        JsonNode line = Json.read(text);
-        String type = Json.text(line, "type");
+    /** @throws IOException if the connection must end */
+    void take(FeedLine line) throws IOException {
         List<Waiter> reached;
         synchronized (mirror) {
-            switch (type) {
-                case GatewayPaths.SYNCED_LINE ->
-                    mirror.synced(line.path("revision").asLong()).forEach(this::deliver);
-                case GatewayPaths.HEAD_LINE -> {
-                    long head = line.path("revision").asLong();
+            switch (line) {
+                case FeedLine.Begin begin -> mirror.begin(begin.buckets());
+                case FeedLine.Synced(long revision) -> mirror.synced(revision).forEach(this::deliver);
+                case FeedLine.Head(long head) -> {
                     mirror.reached(head);
                     subscriptions.forEach(subscription -> subscription.bookmarkIfAsked(head));
                 }
-                default -> {
-                    String cause = line.path("traceparent").textValue();
-                    changed(type, Json.text(line, "resource"), line.path("object"))
-                            .ifPresent(change -> {
-                                Tracing.committed(change.revision(), cause);
-                                deliver(change);
-                            });
+                case FeedLine.Exists exists -> deliver(mirror.exists(exists.object()), exists.traceparent());
+                case FeedLine.Gone gone -> deliver(mirror.gone(gone.key()), gone.traceparent());
+                case FeedLine.Delta delta -> {
+                    StoredObject held = mirror.find(delta.key).orElse(null);
+                    if (held == null || held.revision() < delta.revision) {
+                        deliver(mirror.exists(delta.applyTo(held)), delta.traceparent);
+                    }
                 }
             }
-            reached = reached();
+            reached = waiters.isEmpty() ? List.of() : reached();
         }
         reached.forEach(waiter -> waiter.reached().complete(null));
     }
 
-    private Optional<Change> changed(String type, String resource, JsonNode object) {
-        JsonNode metadata = object.path("metadata");
-        ResourceKey key = new ResourceKey(resource, Json.text(metadata, "namespace"), Json.text(metadata, "name"));
-        if (type.equals(Change.Type.DELETED.name())) {
-            return mirror.gone(key);
+    private void deliver(List<Change> changes, @Nullable String cause) {
+        for (Change change : changes) {
+            Tracing.committed(change.revision(), cause);
+            deliver(change);
         }
-        long revision = Long.parseLong(Json.text(metadata, "resourceVersion"));
-        return mirror.exists(StoredObject.of(key, (ObjectNode) object).at(revision));
     }
 
     private void deliver(Change change) {

@@ -1,10 +1,13 @@
 package dev.troupe.node.remote;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.CacheDigest;
 import dev.troupe.protocol.object.StoredObject;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -12,15 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
- * The objects that a worker has received. A restarted feed sends everything again; objects that it omits were deleted
+ * The objects that a worker has received. A restarted feed sends some buckets of them again; objects that it omits there were deleted
  * meanwhile. One thread writes; any thread reads.
  */
 final class RemoteObjectCache {
-    private final Map<ResourceKey, StoredObject> objects = new ConcurrentHashMap<>();
-    private final Set<ResourceKey> told = new HashSet<>();
-    private boolean telling;
+    private final Map<String, Map<ResourceKey, StoredObject>> byResource = new ConcurrentHashMap<>();
+
+    /** The objects that are deleted at {@link #synced}, unless they are sent before. */
+    private Set<ResourceKey> doubtful = new HashSet<>();
+
     private volatile boolean complete;
     private volatile long head;
 
@@ -35,55 +41,80 @@ final class RemoteObjectCache {
     }
 
     Optional<StoredObject> find(ResourceKey key) {
-        return Optional.ofNullable(objects.get(key));
+        return Optional.ofNullable(
+                byResource.getOrDefault(key.resource(), Map.of()).get(key));
     }
 
     /** The matching objects, in key order. */
     List<StoredObject> list(FeedFilter filter) {
-        return objects.values().stream()
+        return byResource.getOrDefault(filter.resource(), Map.of()).values().stream()
                 .filter(filter::test)
                 .sorted(Comparator.comparing(StoredObject::key))
                 .toList();
     }
 
-    /** A feed starts: until {@link #synced} it sends the existing objects. */
-    void begin() {
-        told.clear();
-        telling = true;
+    private Stream<StoredObject> all() {
+        return byResource.values().stream().flatMap(objects -> objects.values().stream());
     }
 
-    /** An existing object; ignored if a newer version is known. */
-    Optional<Change> exists(StoredObject object) {
-        if (telling) {
-            told.add(object.key());
-        }
+    private Map<ResourceKey, StoredObject> objectsLike(ResourceKey key) {
+        return byResource.computeIfAbsent(key.resource(), _ -> new ConcurrentHashMap<>());
+    }
+
+    /** @param node the worker's name */
+    CacheDigest digest(String node) {
+        CacheDigest digest = new CacheDigest();
+        all().forEach(object -> digest.add(
+                CacheDigest.bucket(object.key()), CacheDigest.hash(object, CacheDigest.isReduced(object, node))));
+        return digest;
+    }
+
+    /** A feed starts: until {@link #synced} it sends the existing objects of these buckets. */
+    void begin(BitSet buckets) {
+        doubtful = new HashSet<>();
+        all().map(StoredObject::key)
+                .filter(key -> buckets.get(CacheDigest.bucket(key)))
+                .forEach(doubtful::add);
+    }
+
+    /** An existing object; ignored if it or a newer version is known. */
+    List<Change> exists(StoredObject object) {
+        doubtful.remove(object.key());
+        Map<ResourceKey, StoredObject> objects = objectsLike(object.key());
         StoredObject before = objects.get(object.key());
-        if (before != null && before.revision() >= object.revision()) {
-            return Optional.empty();
+        if (before != null && isKnown(object, before)) {
+            return List.of();
         }
         objects.put(object.key(), object);
         if (before == null) {
-            return Optional.of(new Change(Change.Type.ADDED, object, null));
+            return List.of(new Change(Change.Type.ADDED, object, null));
         }
-        return Optional.of(new Change(Change.Type.MODIFIED, object, before));
+        if (before.header().uid().equals(object.header().uid())) {
+            return List.of(new Change(Change.Type.MODIFIED, object, before));
+        }
+        // A pod with the same name may be on another node, and so concern other subscribers.
+        return List.of(new Change(Change.Type.DELETED, before, before), new Change(Change.Type.ADDED, object, null));
+    }
+
+    /** Control nodes of different versions may reduce the same revision to different texts. */
+    private static boolean isKnown(StoredObject object, StoredObject held) {
+        return held.revision() > object.revision()
+                || (held.revision() == object.revision() && Arrays.equals(held.body(), object.body()));
     }
 
     /** An object that was deleted, or does not concern this node any more. */
-    Optional<Change> gone(ResourceKey key) {
-        told.remove(key);
-        return Optional.ofNullable(objects.remove(key)).map(last -> new Change(Change.Type.DELETED, last, last));
+    List<Change> gone(ResourceKey key) {
+        StoredObject last = objectsLike(key).remove(key);
+        return last == null ? List.of() : List.of(new Change(Change.Type.DELETED, last, last));
     }
 
-    /** All existing objects have been received; returns the deletions that were missed. */
+    /** All existing objects have been received; returns the deletions that were missed. Policies go before their peers. */
     List<Change> synced(long revision) {
-        List<Change> gone = new ArrayList<>();
-        for (ResourceKey key : List.copyOf(objects.keySet())) {
-            if (!told.contains(key)) {
-                gone(key).ifPresent(gone::add);
-            }
-        }
-        telling = false;
-        told.clear();
+        List<Change> gone = doubtful.stream()
+                .sorted(Comparator.comparing(key -> !key.resource().equals(Resources.NETWORK_POLICIES)))
+                .flatMap(key -> gone(key).stream())
+                .toList();
+        doubtful = new HashSet<>();
         complete = true;
         reached(revision);
         return gone;

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 /** A worker understands the feed of control nodes of other versions. */
 class FeedMessagesTest {
     @Test
-    void readsOneOfEachLine() {
+    void readsOneOfEachLine() throws Exception {
         RemoteFeed feed = new RemoteFeed(() -> CompletableFuture.completedFuture(0L));
         List<String> heard = new ArrayList<>();
-        feed.begin();
+        FeedSession session = new FeedSession(feed, _ -> {});
         for (JsonNode line : HttpMessages.sample("feed")) {
-            feed.take(line.toString());
+            session.take(FeedLine.decode(line.toString()));
             if (line.path("type").asText().equals("SYNCED")) {
                 feed.subscribe(FeedFilter.of("pods"), 0, new ChangeFeed.Subscriber() {
                     @Override

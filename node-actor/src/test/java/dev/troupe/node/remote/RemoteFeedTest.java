@@ -8,7 +8,12 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.CacheDigest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class RemoteFeedTest {
     private CompletableFuture<Long> committedHead = CompletableFuture.completedFuture(0L);
     private final RemoteFeed feed = new RemoteFeed(() -> committedHead);
+    private FeedSession session = new FeedSession(feed, _ -> {});
     private final List<String> heard = new ArrayList<>();
 
     private static String pod(String type, String name, long revision) {
@@ -32,8 +38,21 @@ class RemoteFeedTest {
 
     private void take(String... lines) {
         for (String line : lines) {
-            feed.take(line);
+            try {
+                session.take(FeedLine.decode(line));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
+    }
+
+    /** A new connection, on which all objects are sent. */
+    private void begin() {
+        session = new FeedSession(feed, _ -> {});
+        BitSet all = new BitSet();
+        all.set(0, CacheDigest.BUCKETS);
+        take("{\"type\":\"BEGIN\",\"revision\":1,\"buckets\":\"%s\"}"
+                .formatted(Base64.getEncoder().encodeToString(all.toByteArray())));
     }
 
     private void listen() {
@@ -52,7 +71,7 @@ class RemoteFeedTest {
 
     @Test
     void subscribersHearWhatExistsAndThenWhatChanges() {
-        feed.begin();
+        begin();
         take(pod("ADDED", "a", 3), line("SYNCED", 5));
         listen();
         take(pod("ADDED", "b", 6), pod("MODIFIED", "a", 7), pod("DELETED", "b", 8));
@@ -62,11 +81,11 @@ class RemoteFeedTest {
 
     @Test
     void aNewBeginningTellsOnlyWhatIsNews() {
-        feed.begin();
+        begin();
         take(pod("ADDED", "kept", 1), pod("ADDED", "changed", 2), pod("ADDED", "gone", 3), line("SYNCED", 4));
         listen();
         heard.clear();
-        feed.begin();
+        begin();
         take(pod("ADDED", "kept", 1), pod("ADDED", "changed", 9), pod("ADDED", "new", 8));
         assertThat(heard)
                 .as("nothing is gone before all has been told")
@@ -78,19 +97,53 @@ class RemoteFeedTest {
 
     @Test
     void aBeginningThatBreaksOffTakesNothingAway() {
-        feed.begin();
+        begin();
         take(pod("ADDED", "a", 1), pod("ADDED", "b", 2), line("SYNCED", 3));
         listen();
-        feed.begin();
+        begin();
         take(pod("ADDED", "a", 1));
-        feed.begin();
+        begin();
         take(pod("ADDED", "a", 1), pod("ADDED", "b", 2), line("SYNCED", 4));
         assertThat(heard).containsExactly("ADDED a@1", "ADDED b@2", "synced@3");
     }
 
     @Test
+    void aControlNodeThatCannotResumeReplacesEverythingAtOnce() {
+        take(pod("ADDED", "a", 1), pod("ADDED", "b", 2), line("SYNCED", 3));
+        listen();
+        heard.clear();
+        session = new FeedSession(feed, _ -> {});
+        take(pod("ADDED", "a", 4));
+        assertThat(heard).as("its era is not known yet").isEmpty();
+        take(line("SYNCED", 5));
+        assertThat(heard).containsExactly("MODIFIED a@4", "DELETED b@2");
+    }
+
+    @Test
+    void aPodWhoseNameAnotherNodesPodHasTakenIsDeleted() {
+        take(pod("ADDED", "a", 1), line("SYNCED", 1));
+        listen();
+        begin();
+        take(pod("ADDED", "a", 3).replace("u-a", "other").replace("w1", "w2"), line("SYNCED", 3));
+        assertThat(heard).containsExactly("ADDED a@1", "synced@1", "DELETED a@1");
+    }
+
+    @Test
+    void refusesADeltaForAnotherVersion() {
+        take(pod("ADDED", "a", 5), line("SYNCED", 5));
+        String delta = """
+                {"type":"DELTA","resource":"pods","object":{"metadata":{"namespace":"default","name":"a"}},
+                 "base":%d,"revision":%d,"delta":{"checksum":1,"parts":[[0,%d]]}}""";
+        take(delta.formatted(4, 5, 10));
+        for (String unfit :
+                List.of(delta.formatted(4, 6, 10), delta.formatted(5, 6, 10), delta.formatted(5, 6, 9999))) {
+            assertThatThrownBy(() -> take(unfit)).hasCauseInstanceOf(FeedLine.Mismatch.class);
+        }
+    }
+
+    @Test
     void olderNewsThanWhatIsKnownSayNothing() {
-        feed.begin();
+        begin();
         take(pod("ADDED", "a", 5), line("SYNCED", 5));
         listen();
         take(pod("MODIFIED", "a", 4));
@@ -101,7 +154,7 @@ class RemoteFeedTest {
     void catchesUpOnceEverythingUpToTheCommittedHeadHasBeenTold() {
         committedHead = CompletableFuture.completedFuture(7L);
         CompletableFuture<Long> caughtUp = feed.catchUp().toCompletableFuture();
-        feed.begin();
+        begin();
         take(line("HEAD", 9));
         assertThat(caughtUp).as("what exists has not been told").isNotDone();
         take(line("SYNCED", 6));

@@ -7,7 +7,8 @@ package dev.troupe.protocol.node;
  * <ul>
  *   <li>{@code GET feed}: an endless stream of JSON lines. First all existing objects as {@code ADDED}, then
  *       {@code SYNCED}, then changes; {@code HEAD} once a second and on request. {@code ?atLeast=REVISION} waits until
- *       this control node has applied that revision.
+ *       this control node has applied that revision. Intermediate versions of an object may be left out. See also
+ *       {@link #RESUME} and {@link #DELTAS}, which control nodes of earlier versions ignore.
  *   <li>{@code GET head}: the committed head. The feed then sends a {@code HEAD} line with at least this revision.
  *   <li>{@code POST lease}: renews the worker's lease. {@code DELETE lease}: the worker shuts down in order.
  *   <li>{@code POST certificate}: renews the certificate with which the node authenticated. {@code certificateRequest}
@@ -37,6 +38,21 @@ public final class GatewayPaths {
 
     /** Line in the feed: all changes up to this revision have been sent. */
     public static final String HEAD_LINE = "HEAD";
+
+    /** Parameter of the feed: the {@link CacheDigest} of the worker's objects. It then gets {@link #BEGIN_LINE}. */
+    public static final String RESUME = "resume";
+
+    /** Parameter of the feed: the worker understands {@link #DELTA_LINE}. */
+    public static final String DELTAS = "deltas";
+
+    /**
+     * Line in the feed, before the existing objects: the {@code revision} of {@code SYNCED}, and the {@code buckets} whose objects
+     * follow, as the bytes of a BitSet in base64.
+     */
+    public static final String BEGIN_LINE = "BEGIN";
+
+    /** Line in the feed: the {@link TextDelta} between an object's revisions {@code base} and {@code revision}. */
+    public static final String DELTA_LINE = "DELTA";
 
     private GatewayPaths() {}
 

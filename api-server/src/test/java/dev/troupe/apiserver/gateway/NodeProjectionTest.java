@@ -13,7 +13,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import org.junit.jupiter.api.Test;
 
-class NodeFilterTest {
+class NodeProjectionTest {
 
     private static JsonNode told(String label, String annotation) {
         ObjectNode node = Builders.node("other")
@@ -23,7 +23,7 @@ class NodeFilterTest {
         node.withObject("/status").set("conditions", Json.read("""
                 [{"type": "DiskPressure", "status": "True"}, {"type": "Ready", "status": "Unknown", "message": "silent"}]
                 """));
-        return NodeFilter.toldTo("worker", StoredObject.of(ResourceKey.clusterScoped(Resources.NODES, "other"), node))
+        return NodeProjection.of(StoredObject.of(ResourceKey.clusterScoped(Resources.NODES, "other"), node))
                 .tree()
                 .at("/status/conditions");
     }

@@ -5,74 +5,32 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ConditionView;
-import dev.troupe.protocol.feed.Change;
-import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.EncryptionKeys;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
-import java.util.Set;
 
 /**
- * Filters Node objects for a worker: its own is complete. Others contain only their addresses and pod subnets, and are
- * sent only when these change. Their conditions, taints, images and owners are confidential, except whether a
- * control node can relay encrypted packets.
+ * The fields of other Nodes that workers may see: their addresses and pod subnets. Their conditions, taints, images and owners are
+ * confidential, except whether a control node can relay encrypted packets. The order of the fields is fixed, so that all control nodes
+ * produce the same text.
  */
-final class NodeFilter implements ChangeFeed.Subscriber {
-    private static final Set<String> METADATA = Set.of("name", "uid", "creationTimestamp", "resourceVersion");
-    private static final Set<String> LABELS = Set.of(
+final class NodeProjection {
+    private static final List<String> METADATA = List.of("name", "uid", "creationTimestamp");
+    private static final List<String> LABELS = List.of(
             NodeKeys.CONTROL_LABEL,
             "topology.kubernetes.io/zone",
             "topology.kubernetes.io/region",
             "node.kubernetes.io/exclude-from-external-load-balancers");
-    private static final Set<String> SPEC = Set.of("podCIDR", "podCIDRs");
+    private static final List<String> SPEC = List.of("podCIDR", "podCIDRs");
     private static final List<String> OF_RELAYS = List.of("Ready", EncryptionKeys.CONDITION);
     private static final String ANNOTATIONS = "troupe.dev/";
 
-    private final String worker;
-    private final ChangeFeed.Subscriber next;
+    private NodeProjection() {}
 
-    /**
-     * @param next receives the filtered changes
-     */
-    NodeFilter(String worker, ChangeFeed.Subscriber next) {
-        this.worker = worker;
-        this.next = next;
-    }
-
-    @Override
-    public void changed(Change change) {
-        StoredObject previous = change.previous();
-        boolean news = change.type() != Change.Type.MODIFIED
-                || previous == null
-                || change.object().key().name().equals(worker)
-                || !withoutRevision(change.object()).equals(withoutRevision(previous));
-        if (news) {
-            next.changed(change);
-        }
-    }
-
-    @Override
-    public void synced(long revision) {
-        next.synced(revision);
-    }
-
-    @Override
-    public void bookmark(long revision) {
-        next.bookmark(revision);
-    }
-
-    private static ObjectNode withoutRevision(StoredObject node) {
-        ObjectNode tree = reduced(node);
-        Json.child(tree, "metadata").remove("resourceVersion");
-        return tree;
-    }
-
-    /** The object with the fields that this worker may see. */
-    static StoredObject toldTo(String worker, StoredObject node) {
-        return node.key().name().equals(worker)
-                ? node
-                : StoredObject.of(node.key(), reduced(node)).at(node.revision());
+    /** The Node as other workers see it. */
+    static StoredObject of(StoredObject node) {
+        return StoredObject.of(node.key(), reduced(node)).at(node.revision());
     }
 
     private static ObjectNode reduced(StoredObject node) {
@@ -89,7 +47,7 @@ final class NodeFilter implements ChangeFeed.Subscriber {
         });
         copy(full.path("spec"), SPEC, tree.putObject("spec"));
         ObjectNode status = tree.putObject("status");
-        copy(full.path("status"), Set.of("addresses"), status);
+        copy(full.path("status"), List.of("addresses"), status);
         if (metadata.path("labels").has(NodeKeys.CONTROL_LABEL) && annotations.has(EncryptionKeys.PUBLIC_KEY)) {
             ArrayNode conditions = status.putArray("conditions");
             OF_RELAYS.stream()
@@ -101,7 +59,7 @@ final class NodeFilter implements ChangeFeed.Subscriber {
         return tree;
     }
 
-    private static void copy(JsonNode from, Set<String> fields, ObjectNode to) {
+    private static void copy(JsonNode from, List<String> fields, ObjectNode to) {
         for (String field : fields) {
             if (from.has(field)) {
                 to.set(field, from.get(field));
