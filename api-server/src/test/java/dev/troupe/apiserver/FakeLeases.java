@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Renews every lease, and records the nodes. */
+/** Renews every lease, allows the pace that a worker declares, and records the nodes. */
 public final class FakeLeases implements NodeLeaseService {
     public static final Duration LASTING = Duration.ofMillis(4500);
 
@@ -20,9 +20,9 @@ public final class FakeLeases implements NodeLeaseService {
     public final Map<String, Instant> renewals = new ConcurrentHashMap<>();
 
     @Override
-    public CompletionStage<Duration> renew(String node) {
+    public CompletionStage<Renewal> renew(String node, Duration slower) {
         renewed.add(node);
-        return CompletableFuture.completedFuture(LASTING);
+        return CompletableFuture.completedFuture(new Renewal(LASTING, slower));
     }
 
     @Override

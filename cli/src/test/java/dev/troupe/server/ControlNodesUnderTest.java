@@ -227,8 +227,8 @@ final class ControlNodesUnderTest implements AutoCloseable {
     /** Renews every lease. */
     private static final class Yes implements NodeLeaseService {
         @Override
-        public CompletionStage<Duration> renew(String node) {
-            return CompletableFuture.completedFuture(LEASE);
+        public CompletionStage<Renewal> renew(String node, Duration slower) {
+            return CompletableFuture.completedFuture(new Renewal(LEASE, Duration.ZERO));
         }
 
         @Override

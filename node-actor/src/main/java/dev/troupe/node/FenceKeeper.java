@@ -121,6 +121,9 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
             case Look look -> parts.feed().find(node).ifPresent(this::look);
             case Stopping(CompletableFuture<Done> protectedPods) -> stopping.add(protectedPods);
         }
+        if (fence.guardsPods()) {
+            parts.lease().relyOn();
+        }
         // Without a lease no grace can come.
         if (!stopping.isEmpty() && (!fence.lacksGrace() || !parts.lease().valid())) {
             stopping.forEach(waiting -> waiting.complete(Done.getInstance()));

@@ -14,6 +14,7 @@ import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.lease.RestartGraces;
+import dev.troupe.cluster.lease.Voters;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.kubeletapi.NodeTrust;
@@ -180,10 +181,10 @@ final class ControlNodeStart {
         return system;
     }
 
-    /** By these roles other members know that this one honours a restart grace, and that it can ship backups. */
+    /** By these roles other members know that this one honours a restart grace, votes in batches and ships backups. */
     private Config withRoles() {
         List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
-        roles.add(RestartGraces.ROLE);
+        roles.addAll(List.of(RestartGraces.ROLE, Voters.BATCH_ROLE));
         backups.place().ifPresent(_ -> roles.add(Backups.ROLE));
         return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
     }

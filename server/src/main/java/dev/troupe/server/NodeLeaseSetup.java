@@ -5,10 +5,11 @@ import dev.troupe.api.StopAfter;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.LocalLeaseService;
-import dev.troupe.cluster.lease.NodeLeaseRenewals;
+import dev.troupe.cluster.lease.LocalVote;
 import dev.troupe.cluster.lease.NodeLeaseRenewer;
 import dev.troupe.cluster.lease.NodeLeaseVoter;
 import dev.troupe.cluster.lease.RestartGraces;
+import dev.troupe.cluster.lease.Voters;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
 import dev.troupe.cluster.membership.Watchdog;
 import dev.troupe.cluster.nodelifecycle.NodeLifecycleController;
@@ -48,14 +49,15 @@ final class NodeLeaseSetup {
         LeaseSettings settings = LeaseSettings.from(config);
         Watchdog watchdog = Watchdog.of(config);
         WorkerHeartbeats workers = new WorkerHeartbeats(System::nanoTime);
-        NodeLeaseRenewals renewals = new NodeLeaseRenewals(context.clock());
+        LocalVote vote = new LocalVote(settings, workers, System::nanoTime, context.clock());
+        Voters voters = new Voters(Cluster.get(system), failover);
         // On threads of their own: behind all the requests of a busy node, renewals would come too late.
         Props own = DispatcherSelector.fromConfig("troupe.lease.dispatcher");
-        spawn(system, "lease-registry", NodeLeaseVoter.create(settings, workers, renewals, failover), own);
+        spawn(system, "lease-registry", NodeLeaseVoter.create(voters, vote), own);
         ActorRef<NodeLeaseRenewer.Command> renewer = spawn(
                 system,
                 "node-lease-renewer",
-                NodeLeaseRenewer.create(node, lease, settings, failover, left -> watchdog.renewed(lease)),
+                NodeLeaseRenewer.create(node, lease, settings, voters, left -> watchdog.renewed(lease)),
                 own);
         spawn(
                 system,
@@ -75,7 +77,7 @@ final class NodeLeaseSetup {
                         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
                         "restart-grace",
                         () -> graces.beforeStop(node).thenApply(granted -> Done.getInstance()));
-        return new LocalLeaseService(system, renewer, renewals, graces);
+        return new LocalLeaseService(renewer, settings, voters, vote, workers, graces);
     }
 
     static StopAfter defaultStopAfter(ActorSystem<?> system) {

@@ -73,7 +73,7 @@ public final class WorkerServer {
 
         LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         Watchdog watchdog = Watchdog.of(config);
-        WorkerLease renewals = WorkerLease.keep(
+        WorkerLease renewals = WorkerLease.keepOnOwnThreads(
                 node.name(),
                 lease,
                 servers,

@@ -35,6 +35,9 @@ public final class MachineProbes {
     private static final long PROBE_MILLIS = 700;
     private static final long PAUSE_MILLIS = 250;
 
+    /** Machines that have been silent for long share about this many probes in each pause. */
+    private static final int PROBES_PER_PAUSE = 10;
+
     /** Pekko creates failure detectors itself, and gives them nothing else of their actor system. */
     private static final Map<EventStream, MachineProbes> BY_SYSTEM = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -54,10 +57,15 @@ public final class MachineProbes {
     }
 
     private static final class Machine {
+        private final long firstAskedAt;
         private Reply reply = Reply.PENDING;
         private boolean probing;
         private long repliedAt;
         private OptionalLong refusedAt = OptionalLong.empty();
+
+        Machine(long firstAskedAt) {
+            this.firstAskedAt = firstAskedAt;
+        }
     }
 
     public MachineProbes(
@@ -116,13 +124,17 @@ public final class MachineProbes {
 
     /** The last reply of a silent node's machine. Calls keep the probes going. */
     public synchronized Reply ask(InetSocketAddress address) {
-        Machine machine = silent.computeIfAbsent(address, _ -> new Machine());
-        if (!machine.probing
-                && (machine.reply == Reply.PENDING || now() - machine.repliedAt >= scale.nanos(PAUSE_MILLIS))) {
+        Machine machine = silent.computeIfAbsent(address, _ -> new Machine(now()));
+        if (!machine.probing && (machine.reply == Reply.PENDING || now() - machine.repliedAt >= pauseNanos(machine))) {
             machine.probing = true;
             probe.apply(address).thenAccept(reply -> replied(machine, reply));
         }
         return machine.reply;
+    }
+
+    private long pauseNanos(Machine machine) {
+        boolean undecided = now() - machine.firstAskedAt < scale.nanos(PAUSED_MILLIS);
+        return scale.nanos(PAUSE_MILLIS) * (undecided ? 1 : Math.max(1, silent.size() / PROBES_PER_PAUSE));
     }
 
     private synchronized void replied(Machine machine, Reply reply) {

@@ -21,6 +21,27 @@ public record LeaseSettings(
         return duration.plus(margin).multipliedBy(2);
     }
 
+    private static final long USUAL_INTERVAL_MILLIS = 500;
+    private static final long LONGEST_INTERVAL_MILLIS = 2000;
+    private static final long MILLIS_PER_WORKER = 5;
+
+    /**
+     * How much longer than half a second a worker may wait between two renewals: all together send 200 requests a second,
+     * until the interval is the longest.
+     */
+    Duration slower(int workers) {
+        return Duration.ofMillis(Math.clamp(
+                workers * MILLIS_PER_WORKER - USUAL_INTERVAL_MILLIS,
+                0,
+                slowest().toMillis()));
+    }
+
+    /** The longest interval is less than half of the lease, which so survives a lost request. */
+    Duration slowest() {
+        long interval = Math.min(LONGEST_INTERVAL_MILLIS, duration.toMillis() * 4 / 9);
+        return Duration.ofMillis(Math.max(0, interval - USUAL_INTERVAL_MILLIS));
+    }
+
     private static final Duration USUAL_PATIENCE = Duration.ofMillis(3750);
 
     /** False if an administrator has given workers more time than the default, which probes must not shorten. */

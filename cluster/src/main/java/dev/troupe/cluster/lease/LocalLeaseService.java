@@ -6,14 +6,14 @@ import dev.troupe.protocol.node.NodeLeaseService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.slf4j.LoggerFactory;
 
-/** Renews workers' leases through this control node's renewer. */
+/** Renews workers' leases through this control node's renewer, or by itself if it is the only control node. */
 public final class LocalLeaseService implements NodeLeaseService {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(LocalLeaseService.class), "node-lease");
@@ -21,34 +21,56 @@ public final class LocalLeaseService implements NodeLeaseService {
     /** Shorter than a worker's timeout, so that it receives a refusal. */
     private static final Duration TIMEOUT = Duration.ofMillis(800);
 
-    private final ActorSystem<?> system;
+    /** A slow worker waits longer, and a refusal would send it to the next control node, which is as busy. */
+    private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(3);
+
     private final ActorRef<NodeLeaseRenewer.Command> renewer;
-    private final NodeLeaseRenewals renewals;
+    private final LeaseSettings settings;
+    private final Voters voters;
+    private final LocalVote vote;
+    private final WorkerHeartbeats workers;
     private final RestartGraces graces;
 
     public LocalLeaseService(
-            ActorSystem<?> system,
             ActorRef<NodeLeaseRenewer.Command> renewer,
-            NodeLeaseRenewals renewals,
+            LeaseSettings settings,
+            Voters voters,
+            LocalVote vote,
+            WorkerHeartbeats workers,
             RestartGraces graces) {
-        this.system = system;
         this.renewer = renewer;
-        this.renewals = renewals;
+        this.settings = settings;
+        this.voters = voters;
+        this.vote = vote;
+        this.workers = workers;
         this.graces = graces;
     }
 
     @Override
-    public CompletionStage<Duration> renew(String node) {
-        return AskPattern.<NodeLeaseRenewer.Command, Duration>ask(
-                        renewer,
-                        replyTo -> new NodeLeaseRenewer.RenewWorker(node, replyTo),
-                        TIMEOUT,
-                        system.scheduler())
-                .exceptionally(refused -> {
-                    FAILURES.warn("renew the lease of", node, refused);
-                    throw new CompletionException(
-                            ApiException.unavailable("too few control nodes agreed to renew the lease of " + node, 1));
-                });
+    public CompletionStage<Renewal> renew(String node, Duration slower) {
+        Duration declared = slower.compareTo(settings.slowest()) > 0 ? settings.slowest() : slower;
+        Duration offered = voters.readBatches() ? settings.slower(workers.count()) : Duration.ZERO;
+        CompletableFuture<Boolean> granted = new CompletableFuture<>();
+        if (voters.isAlone()) {
+            granted.complete(!voters.isMember(node) && vote.agreesToWorker(node, declared));
+        } else {
+            Ballots.Request request = new Ballots.Request(node, declared, granted::complete);
+            renewer.tell(new NodeLeaseRenewer.RenewWorker(request, offered.isPositive()));
+            granted.completeOnTimeout(
+                    false, (declared.isZero() ? TIMEOUT : SLOW_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
+        }
+        return granted.thenApply(yes -> {
+            if (!yes) {
+                FAILURES.warn("renew the lease of", node, "too few control nodes agreed");
+                throw ApiException.unavailable("too few control nodes agreed to renew the lease of " + node, 1);
+            }
+            return new Renewal(settings.duration(), offered);
+        });
+    }
+
+    @Override
+    public void arrivesOn(Executor thread) {
+        workers.arriveOn(thread);
     }
 
     @Override
@@ -59,6 +81,6 @@ public final class LocalLeaseService implements NodeLeaseService {
 
     @Override
     public Optional<Instant> lastRenewal(String node) {
-        return renewals.last(node);
+        return vote.lastAgreed(node);
     }
 }

@@ -2,11 +2,14 @@ package dev.troupe.cluster.lease;
 
 import dev.troupe.protocol.node.LocalNodeLease;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -15,65 +18,55 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.cluster.Member;
-import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.cluster.typed.Cluster;
 
 /**
  * Renews this node's lease: asks the voters of all control nodes. When more than half of them have agreed, the lease is
- * renewed, counted from the time of the request. Does the same for workers on their request.
+ * renewed, counted from the time of the request. Does the same for workers on their request, in a large cluster
+ * for many at once.
  */
 public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Command> {
-    private static final String CONTROL_ROLE = "control";
+    /** How long the requests of workers are collected in a large cluster. */
+    private static final Duration COLLECT = Duration.ofMillis(40);
+
+    /** Keeps a message small, also with the longest names. */
+    private static final int LARGEST_BATCH = 200;
 
     private final String node;
     private final LocalNodeLease lease;
     private final LeaseSettings settings;
-    private final Electorate electorate;
+    private final Voters voters;
     private final LongConsumer renewed;
-    private final Cluster cluster;
+    private final TimerScheduler<Command> timers;
     private final ActorRef<NodeLeaseVoter.Renewed> answers;
-    private final Map<Long, Asked> asked = new HashMap<>();
+    private final ActorRef<NodeLeaseVoter.WorkersRenewed> batchAnswers;
+    private final Ballots ballots;
+    private final List<Ballots.Request> collected = new ArrayList<>();
     private Set<ActorRef<NodeLeaseVoter.Command>> registries = Set.of();
-    private long number;
 
     /** Messages of this actor. */
     public sealed interface Command {}
 
-    /** Renews a worker's lease; {@code replyTo} receives its duration, counted from the worker's request. */
-    record RenewWorker(String node, ActorRef<Duration> replyTo) implements Command {}
+    /** @param mayWait whether the request may wait for others */
+    record RenewWorker(Ballots.Request request, boolean mayWait) implements Command {}
 
     /** A worker shuts down in order. */
     record WorkerLeft(String node) implements Command {}
 
     private record Tick() implements Command {}
 
+    private record Collected() implements Command {}
+
     private record Registries(Set<ActorRef<NodeLeaseVoter.Command>> refs) implements Command {}
 
-    private record Answer(long number) implements Command {}
-
-    /** A renewal in progress. */
-    private static final class Asked {
-        private final long atNanos;
-        private final LongConsumer granted;
-        private int yes;
-
-        /**
-         * @param granted receives the time of the request when enough voters have agreed
-         */
-        Asked(long atNanos, LongConsumer granted) {
-            this.atNanos = atNanos;
-            this.granted = granted;
-        }
-    }
+    private record Answer(long number, Predicate<String> agrees) implements Command {}
 
     /**
      * @param renewed receives the remaining nanoseconds of the lease at each renewal
      */
     public static Behavior<Command> create(
-            String node, LocalNodeLease lease, LeaseSettings settings, Electorate electorate, LongConsumer renewed) {
+            String node, LocalNodeLease lease, LeaseSettings settings, Voters voters, LongConsumer renewed) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new NodeLeaseRenewer(context, timers, node, lease, settings, electorate, renewed)));
+                timers -> new NodeLeaseRenewer(context, timers, node, lease, settings, voters, renewed)));
     }
 
     private NodeLeaseRenewer(
@@ -82,16 +75,20 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
             String node,
             LocalNodeLease lease,
             LeaseSettings settings,
-            Electorate electorate,
+            Voters voters,
             LongConsumer renewed) {
         super(context);
         this.node = node;
         this.lease = lease;
         this.settings = settings;
-        this.electorate = electorate;
+        this.voters = voters;
         this.renewed = renewed;
-        this.cluster = Cluster.get(context.getSystem());
-        this.answers = context.messageAdapter(NodeLeaseVoter.Renewed.class, yes -> new Answer(yes.number()));
+        this.timers = timers;
+        this.ballots = new Ballots(settings.duration(), lease::now);
+        this.answers = context.messageAdapter(NodeLeaseVoter.Renewed.class, yes -> new Answer(yes.number(), _ -> true));
+        this.batchAnswers = context.messageAdapter(
+                NodeLeaseVoter.WorkersRenewed.class,
+                yes -> new Answer(yes.number(), Set.copyOf(yes.nodes())::contains));
         ActorRef<Receptionist.Listing> listings = context.messageAdapter(
                 Receptionist.Listing.class,
                 listing -> new Registries(new HashSet<>(listing.getAllServiceInstances(NodeLeaseVoter.KEY))));
@@ -111,56 +108,49 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
                 registries = refs;
                 ask();
             }
-            case RenewWorker(String worker, ActorRef<Duration> replyTo) -> {
-                long asking = begin(at -> replyTo.tell(settings.duration()));
-                registries.forEach(registry -> registry.tell(new NodeLeaseVoter.RenewWorker(worker, asking, answers)));
+            case RenewWorker(Ballots.Request request, boolean mayWait) -> {
+                collected.add(request);
+                if (!mayWait || collected.size() >= LARGEST_BATCH) {
+                    askForWorkers();
+                } else if (collected.size() == 1) {
+                    timers.startSingleTimer(new Collected(), COLLECT);
+                }
             }
-            case WorkerLeft(String worker) ->
-                registries.forEach(registry -> registry.tell(new NodeLeaseVoter.WorkerLeft(worker)));
-            case Answer(long answered) -> answered(answered);
+            case Collected _ -> askForWorkers();
+            case WorkerLeft(String worker) -> {
+                askForWorkers(); // a later heartbeat would undo the leave
+                tellVoters(new NodeLeaseVoter.WorkerLeft(worker));
+            }
+            case Answer answer -> ballots.count(answer.number(), answer.agrees(), voters.count());
         }
         return this;
     }
 
     private void ask() {
-        long asking = begin(this::extend);
-        registries.forEach(registry -> registry.tell(new NodeLeaseVoter.Renew(node, asking, answers)));
+        long askedAt = lease.now();
+        Ballots.Request own = new Ballots.Request(node, Duration.ZERO, granted -> {
+            if (granted) {
+                lease.extendTo(askedAt + settings.duration().toNanos());
+                renewed.accept(lease.leftNanos());
+            }
+        });
+        tellVoters(new NodeLeaseVoter.Renew(node, ballots.begin(List.of(own)), answers));
     }
 
-    private long begin(LongConsumer granted) {
-        long now = lease.now();
-        asked.values().removeIf(old -> now - old.atNanos > settings.duration().toNanos());
-        number++;
-        asked.put(number, new Asked(now, granted));
-        return number;
-    }
-
-    private void extend(long askedAt) {
-        lease.extendTo(askedAt + settings.duration().toNanos());
-        renewed.accept(lease.leftNanos());
-    }
-
-    private void answered(long answered) {
-        Asked renewal = asked.get(answered);
-        if (renewal == null) {
-            return;
+    private void askForWorkers() {
+        if (!voters.readBatches()) {
+            collected.forEach(request -> tellVoters(
+                    new NodeLeaseVoter.RenewWorker(request.node(), ballots.begin(List.of(request)), answers)));
+        } else if (!collected.isEmpty()) {
+            Map<String, Long> workers = new HashMap<>();
+            collected.forEach(
+                    request -> workers.merge(request.node(), request.slower().toMillis(), Math::max));
+            tellVoters(new NodeLeaseVoter.RenewWorkers(workers, ballots.begin(collected), batchAnswers));
         }
-        renewal.yes++;
-        if (2 * renewal.yes > controlNodes()) {
-            asked.remove(answered);
-            renewal.granted.accept(renewal.atNanos);
-        }
+        collected.clear();
     }
 
-    /** Includes unreachable control nodes: they may form a majority on the other side of a partition. */
-    private int controlNodes() {
-        int count = 0;
-        for (Member member : cluster.state().getMembers()) {
-            boolean counts = member.status() != MemberStatus.joining()
-                    && member.status() != MemberStatus.weaklyUp()
-                    && member.status() != MemberStatus.removed();
-            count += counts && member.hasRole(CONTROL_ROLE) ? 1 : 0;
-        }
-        return Math.max(1, electorate.size(count));
+    private void tellVoters(NodeLeaseVoter.Command command) {
+        registries.forEach(registry -> registry.tell(command));
     }
 }

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.protocol.WireMessage;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -12,9 +15,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
-import org.apache.pekko.cluster.Member;
-import org.apache.pekko.cluster.typed.Cluster;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The vote of a control node on leases; one actor runs on each. It agrees to a renewal unless the node is an
@@ -26,20 +26,15 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     /** The receptionist key of the voters. */
     public static final ServiceKey<Command> KEY = WireMessage.serviceKey("troupe-leases");
 
-    /** Prefix of the member role that contains the node's name. */
-    private static final String NAME_ROLE = "name-";
-
-    private final Cluster cluster;
-    private final WorkerHeartbeats workers;
-    private final NodeLeaseRenewals renewals;
-    private final FencedNodes fences;
-    private final Electorate electorate;
+    private final Voters voters;
+    private final LocalVote vote;
 
     /** Messages of this actor. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
     @JsonSubTypes({
         @JsonSubTypes.Type(value = Renew.class, name = "renew"),
         @JsonSubTypes.Type(value = RenewWorker.class, name = "renew-worker"),
+        @JsonSubTypes.Type(value = RenewWorkers.class, name = "renew-workers"),
         @JsonSubTypes.Type(value = WorkerLeft.class, name = "worker-left"),
         @JsonSubTypes.Type(value = Fence.class, name = "fence"),
         @JsonSubTypes.Type(value = Unfence.class, name = "unfence")
@@ -55,6 +50,14 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
      */
     public record RenewWorker(String node, long number, ActorRef<Renewed> replyTo) implements Command {}
 
+    /**
+     * As {@link RenewWorker}, for many. Only for members with {@link Voters#BATCH_ROLE}.
+     *
+     * @param slowerMillis for each worker, how much longer than usual it may wait before its next request
+     */
+    public record RenewWorkers(Map<String, Long> slowerMillis, long number, ActorRef<WorkersRenewed> replyTo)
+            implements Command {}
+
     /** A node that is no member shuts down in order and will return. */
     public record WorkerLeft(String node) implements Command {}
 
@@ -69,6 +72,9 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     /** Agrees to a renewal. */
     public record Renewed(long number) implements WireMessage {}
 
+    /** Agrees to the renewals of these workers, and refuses the others of the request. */
+    public record WorkersRenewed(long number, List<String> nodes) implements WireMessage {}
+
     /**
      * Agrees to a fence.
      *
@@ -76,29 +82,15 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
      */
     public record Fenced(String node, String registry) implements WireMessage {}
 
-    private NodeLeaseVoter(
-            ActorContext<Command> context,
-            WorkerHeartbeats workers,
-            NodeLeaseRenewals renewals,
-            Electorate electorate,
-            Duration fenceLasting) {
+    private NodeLeaseVoter(ActorContext<Command> context, Voters voters, LocalVote vote) {
         super(context);
-        this.electorate = electorate;
-        this.workers = workers;
-        this.renewals = renewals;
-        this.fences = new FencedNodes(fenceLasting, System::nanoTime);
-        this.cluster = Cluster.get(context.getSystem());
+        this.voters = voters;
+        this.vote = vote;
         context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
     }
 
-    /**
-     * @param workers records the heartbeats of workers
-     * @param renewals records the renewals that were agreed to
-     */
-    public static Behavior<Command> create(
-            LeaseSettings settings, WorkerHeartbeats workers, NodeLeaseRenewals renewals, Electorate electorate) {
-        return Behaviors.setup(
-                context -> new NodeLeaseVoter(context, workers, renewals, electorate, settings.fenceLasting()));
+    public static Behavior<Command> create(Voters voters, LocalVote vote) {
+        return Behaviors.setup(context -> new NodeLeaseVoter(context, voters, vote));
     }
 
     @Override
@@ -109,51 +101,41 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Renew renew -> {
-                if (!fences.hold(renew.node()) && isHere(renew.node())) {
-                    agree(renew.node(), renew.number(), renew.replyTo());
+                if (voters.isReachableMember(renew.node()) && vote.agrees(renew.node())) {
+                    answer(renew.replyTo(), new Renewed(renew.number()));
                 }
             }
             case RenewWorker renew -> {
-                if (member(renew.node()) == null) {
-                    workers.seen(renew.node());
-                    if (!fences.hold(renew.node())) {
-                        agree(renew.node(), renew.number(), renew.replyTo());
+                if (agreesToWorker(renew.node(), 0)) {
+                    answer(renew.replyTo(), new Renewed(renew.number()));
+                }
+            }
+            case RenewWorkers renew -> {
+                List<String> agreed = new ArrayList<>();
+                renew.slowerMillis().forEach((node, slower) -> {
+                    if (agreesToWorker(node, slower)) {
+                        agreed.add(node);
                     }
-                }
+                });
+                answer(renew.replyTo(), new WorkersRenewed(renew.number(), agreed));
             }
-            case WorkerLeft left -> workers.left(left.node());
+            case WorkerLeft left -> vote.workerLeft(left.node());
             case Fence fence -> {
-                fences.set(fence.node());
-                if (electorate.votes()) {
-                    fence.replyTo()
-                            .tell(new Fenced(
-                                    fence.node(), cluster.selfMember().address().toString()));
-                }
+                vote.fence(fence.node());
+                answer(fence.replyTo(), new Fenced(fence.node(), voters.selfAddress()));
             }
-            case Unfence unfence -> fences.remove(unfence.node());
+            case Unfence unfence -> vote.unfence(unfence.node());
         }
         return this;
     }
 
-    private void agree(String node, long number, ActorRef<Renewed> replyTo) {
-        renewals.agreed(node);
-        if (electorate.votes()) {
-            replyTo.tell(new Renewed(number));
-        }
+    private boolean agreesToWorker(String node, long slowerMillis) {
+        return !voters.isMember(node) && vote.agreesToWorker(node, Duration.ofMillis(slowerMillis));
     }
 
-    /** If others cannot reach a node, it will soon be replaced, even if this node can still reach it. */
-    private boolean isHere(String node) {
-        Member member = member(node);
-        return member != null && !electorate.isUnreachable(member, cluster.state());
-    }
-
-    private @Nullable Member member(String node) {
-        for (Member member : cluster.state().getMembers()) {
-            if (member.hasRole(NAME_ROLE + node)) {
-                return member;
-            }
+    private <T> void answer(ActorRef<T> asker, T answer) {
+        if (voters.includeSelf()) {
+            asker.tell(answer);
         }
-        return null;
     }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -22,20 +23,63 @@ public final class WorkerHeartbeats {
     /** The sum of the times in which missing heartbeats do not count. */
     private final AtomicLong excusedNanos = new AtomicLong();
 
-    private record Sighting(long atNanos, long excusedNanos, boolean left) {}
+    private final ListenerLag lag;
+    private volatile int registered;
+
+    private record Sighting(long atNanos, Duration slower, long excusedNanos, boolean left) {
+        long silentNanos(long now) {
+            return Math.max(0, now - atNanos - slower.toNanos());
+        }
+    }
 
     /** @param nanoTime a monotonic clock */
     public WorkerHeartbeats(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.lag = new ListenerLag(nanoTime);
     }
 
-    /** A heartbeat has arrived. */
-    public void seen(String node) {
-        byNode.put(node, new Sighting(nanoTime.getAsLong(), excusedNanos.get(), false));
+    /**
+     * A heartbeat has arrived.
+     *
+     * @param slower how much longer than usual the worker may wait before its next one; this time is no silence
+     */
+    public void seen(String node, Duration slower) {
+        byNode.put(node, new Sighting(nanoTime.getAsLong(), slower, excusedNanos.get(), false));
     }
 
     void left(String node) {
-        byNode.put(node, new Sighting(nanoTime.getAsLong(), excusedNanos.get(), true));
+        byNode.put(node, new Sighting(nanoTime.getAsLong(), Duration.ZERO, excusedNanos.get(), true));
+    }
+
+    /** Whether the worker has shut down in order. */
+    public boolean hasLeft(String node) {
+        Sighting sighting = byNode.get(node);
+        return sighting != null && sighting.left();
+    }
+
+    /** What the worker has declared with its last heartbeat. */
+    public Duration slower(String node) {
+        Sighting sighting = byNode.get(node);
+        return sighting == null ? Duration.ZERO : sighting.slower();
+    }
+
+    /** Sets the number of workers that have a Node. */
+    public void registered(int workers) {
+        registered = workers;
+    }
+
+    /** The number of workers, also of those that have not been heard yet. */
+    int count() {
+        return Math.max(registered, byNode.size());
+    }
+
+    void arriveOn(Executor thread) {
+        lag.add(thread);
+    }
+
+    /** How long heartbeats have waited for this node's own threads since the last call. */
+    public Duration measureLag() {
+        return lag.measure();
     }
 
     /** Removes the node. */
@@ -48,10 +92,10 @@ public final class WorkerHeartbeats {
         excusedNanos.addAndGet(pause.toNanos() + Math.min(pause.toNanos(), LONGEST_RECONNECT.toNanos()));
     }
 
-    /** The time since the worker's last message; empty for a node without worker heartbeats. */
+    /** The time since the worker's last message, less the delay that it has declared; empty for a node without worker heartbeats. */
     public Optional<Duration> silence(String node) {
         return Optional.ofNullable(byNode.get(node))
-                .map(sighting -> Duration.ofNanos(nanoTime.getAsLong() - sighting.atNanos()));
+                .map(sighting -> Duration.ofNanos(sighting.silentNanos(nanoTime.getAsLong())));
     }
 
     /**
@@ -65,7 +109,7 @@ public final class WorkerHeartbeats {
         if (sighting == null) {
             return Optional.empty();
         }
-        long silent = nanoTime.getAsLong() - sighting.atNanos();
+        long silent = sighting.silentNanos(nanoTime.getAsLong());
         long unexcused = silent - (excusedNanos.get() - sighting.excusedNanos());
         if (sighting.left()) {
             return Optional.of(unexcused < restartGrace.toNanos() ? NodeReachability.AWAY : NodeReachability.LOST);

@@ -7,6 +7,7 @@ import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.NodeLeaseVoter;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
+import dev.troupe.cluster.nodelifecycle.plan.NodeSummary;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeLease;
 import java.time.Duration;
@@ -71,7 +72,8 @@ final class ClusterNodeMonitor implements NodeMonitor {
                 settings,
                 failover.probes(),
                 failover::isReplicated,
-                node -> WorkerReachability.agent(feed, node));
+                node -> WorkerReachability.agent(feed, node),
+                System::nanoTime);
         this.cluster = cluster;
         this.lease = lease;
         this.workers = workers;
@@ -106,9 +108,19 @@ final class ClusterNodeMonitor implements NodeMonitor {
     }
 
     /** The nodes whose state has changed since the last call, also fenced nodes that have no Node object. */
-    synchronized List<String> changed(Collection<String> nodes) {
+    synchronized List<String> changed(Collection<NodeSummary> nodes) {
         noticePause();
-        Set<String> known = new HashSet<>(nodes);
+        Set<String> known = HashSet.newHashSet(nodes.size());
+        List<String> workerNames = new ArrayList<>();
+        for (NodeSummary node : nodes) {
+            if (node.managed()) {
+                known.add(node.name());
+                if (node.worker()) {
+                    workerNames.add(node.name());
+                }
+            }
+        }
+        workerReachability.observe(workerNames);
         known.addAll(fencings.keySet());
         states.keySet().retainAll(known);
         boolean acting = isActing();

@@ -18,7 +18,7 @@ final class MemberDepartures {
     static final String NAME_ROLE = "name-";
 
     /** How long a node that this control node has never heard of is only away. */
-    private static final Duration FIRST_CONTACT = Duration.ofSeconds(60);
+    static final Duration FIRST_CONTACT = Duration.ofSeconds(60);
 
     private final Instant begun;
     private final Duration joinGrace;

@@ -3,12 +3,11 @@ package dev.troupe.cluster.nodelifecycle;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.cluster.lease.NodeLeaseVoter;
+import dev.troupe.cluster.nodelifecycle.plan.NodeSummary;
 import dev.troupe.controller.ReconcileLoop;
-import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -27,7 +26,7 @@ final class MembershipListener extends AbstractBehavior<MembershipListener.Comma
     private static final Duration FENCE_EVERY = Duration.ofSeconds(1);
 
     private final ClusterNodeMonitor monitor;
-    private final ChangeFeed feed;
+    private final Collection<NodeSummary> nodes;
     private final ActorRef<ReconcileLoop.Message> controller;
     private final ActorRef<NodeLeaseVoter.Fenced> promises;
 
@@ -44,21 +43,22 @@ final class MembershipListener extends AbstractBehavior<MembershipListener.Comma
 
     private record Listen() implements Command {}
 
+    /** @param nodes a live view of all nodes, for any thread */
     static Behavior<Command> create(
-            ClusterNodeMonitor monitor, ChangeFeed feed, ActorRef<ReconcileLoop.Message> controller) {
+            ClusterNodeMonitor monitor, Collection<NodeSummary> nodes, ActorRef<ReconcileLoop.Message> controller) {
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new MembershipListener(context, timers, monitor, feed, controller)));
+                Behaviors.withTimers(timers -> new MembershipListener(context, timers, monitor, nodes, controller)));
     }
 
     private MembershipListener(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             ClusterNodeMonitor monitor,
-            ChangeFeed feed,
+            Collection<NodeSummary> nodes,
             ActorRef<ReconcileLoop.Message> controller) {
         super(context);
         this.monitor = monitor;
-        this.feed = feed;
+        this.nodes = nodes;
         this.controller = controller;
         this.promises = context.messageAdapter(NodeLeaseVoter.Fenced.class, Promised::new);
         Cluster.get(context.getSystem())
@@ -94,9 +94,6 @@ final class MembershipListener extends AbstractBehavior<MembershipListener.Comma
     }
 
     private void reconcileChanged() {
-        List<String> nodes = feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
-                .map(node -> node.key().name())
-                .toList();
         for (String node : monitor.changed(nodes)) {
             controller.tell(new ReconcileLoop.Requested(ResourceKey.clusterScoped(Resources.NODES, node)));
         }

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -47,6 +48,11 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
     static final String COMPONENT = "node-controller";
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
+    /** The monitor reports when a node stops answering, so all others together need only about 25 looks a second. */
+    private static final Duration LOOK_PER_NODE = Duration.ofMillis(40);
+
+    private static final Duration WARN_EVERY = Duration.ofMinutes(5);
+
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final NodeMonitor monitor;
@@ -54,7 +60,9 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
     private final Duration lease;
     private final LostNodePods pods;
     private final Map<String, StoredObject> nodes = new HashMap<>();
-    private final Map<String, NodeSummary> summaries = new HashMap<>();
+    private final Map<String, NodeSummary> summaries = new ConcurrentHashMap<>();
+    private final Map<String, Instant> warnedAt = new HashMap<>();
+    private final PodBacklog backlog = new PodBacklog();
     private final EvictionBrakes brakes;
 
     /**
@@ -81,9 +89,9 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
             ClusterNodeMonitor monitor = new ClusterNodeMonitor(
                     Cluster.get(actor.getSystem()), own, workers, settings, failover, context.feed(), context.clock());
             ActorRef<ReconcileLoop.Message> self = actor.getSelf();
-            actor.spawn(MembershipListener.create(monitor, context.feed(), self), "membership");
-            return ReconcileLoop.create(
-                    context, new NodeLifecycleController(context, monitor, workers, settings.duration()));
+            var controller = new NodeLifecycleController(context, monitor, workers, settings.duration());
+            actor.spawn(MembershipListener.create(monitor, controller.summaries.values(), self), "membership");
+            return ReconcileLoop.create(context, controller);
         });
     }
 
@@ -105,6 +113,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         if (change.type() == Change.Type.DELETED) {
             nodes.remove(key.name());
             summaries.remove(key.name());
+            warnedAt.remove(key.name());
             workers.forget(key.name());
             pods.removed(change.object());
         } else {
@@ -118,7 +127,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         StoredObject pod = change.object();
         String node = pod.header().nodeName();
         if (pods.isAffected(node)) {
-            queue.accept(pod.key());
+            backlog.add(pod.key(), queue);
         } else if (!nodes.containsKey(node)) {
             queue.accept(ResourceKey.clusterScoped(Resources.NODES, node));
         }
@@ -137,10 +146,22 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         if (!summary.managed()) {
             return ReconcileResult.nothing();
         }
-        keepLocated(key);
+        boolean mayAnswer = monitor.reachability(key.name()).mayAnswer();
+        if (mayAnswer) {
+            keepLocated(key);
+        }
+        Duration next = mayAnswer && !pods.isReplacing(key.name()) ? nextLook(key.name()) : LOOK_EVERY;
         CompletionStage<ReconcileResult> written =
                 monitor.isActing() ? reconcile(node, summary) : ReconcileResult.nothing();
-        return written.thenApply(result -> result.and(new ReconcileResult(0, null, LOOK_EVERY, false)));
+        return written.thenApply(ReconcileResult.again(next)::and);
+    }
+
+    /** Differs between nodes, so that their looks drift apart. */
+    private Duration nextLook(String node) {
+        int percent = 75 + Math.floorMod(node.hashCode(), 50);
+        Duration next =
+                LOOK_PER_NODE.multipliedBy((long) nodes.size() * percent).dividedBy(100);
+        return next.compareTo(LOOK_EVERY) < 0 ? LOOK_EVERY : next;
     }
 
     /**
@@ -160,6 +181,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         NodeReachability reachability = monitor.reachability(name);
         if (reachability == NodeReachability.HERE) {
             brakes.release(name);
+            warnedAt.remove(name);
             if (!pods.isReplacing(name)) {
                 monitor.unfence(name);
             }
@@ -168,15 +190,23 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         }
         Brake brake = reachability == NodeReachability.LOST ? brakes.of(name) : Brake.NONE;
         if (brake != Brake.NONE && (summary.unknownSince() == null || summary.hasUnreachableTaint("NoExecute"))) {
-            String message =
-                    "Many nodes do not answer, so the pods of this one are neither replaced nor evicted. If its"
-                            + " machine is off, give it the taint node.kubernetes.io/out-of-service";
-            context.events().record(node, "", "Warning", "FailoverSuspended", message, COMPONENT);
+            warnOfBrake(node);
         }
         // A node that is not to be emptied gets the taints of one that will return.
         boolean spared = reachability == NodeReachability.LOST && (brake != Brake.NONE || !brakes.mayEvict(summary));
         return ReconcileResult.all(
                 List.of(createMissingLease(node), updateHealth(node, spared ? NodeReachability.AWAY : reachability)));
+    }
+
+    private void warnOfBrake(StoredObject node) {
+        Instant last = warnedAt.get(node.key().name());
+        if (last == null || !now().isBefore(last.plus(WARN_EVERY))) {
+            warnedAt.put(node.key().name(), now());
+            String message =
+                    "Many nodes do not answer, so the pods of this one are neither replaced nor evicted. If its"
+                            + " machine is off, give it the taint node.kubernetes.io/out-of-service";
+            context.events().record(node, "", "Warning", "FailoverSuspended", message, COMPONENT);
+        }
     }
 
     private CompletionStage<ReconcileResult> createMissingLease(StoredObject node) {
@@ -206,12 +236,13 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
 
     @Override
     public void reconciled(ResourceKey key, ReconcileResult result, Consumer<ResourceKey> queue) {
-        if (key.resource().equals(Resources.NODES)) {
-            if (pods.update(key.name(), summaries.get(key.name()), () -> brakes.of(key.name()))) {
-                context.feed().list(FeedFilter.of(Resources.PODS).onNode(key.name())).objects().stream()
-                        .map(StoredObject::key)
-                        .forEach(queue);
-            }
+        if (!key.resource().equals(Resources.NODES)) {
+            backlog.reconciled(key, queue);
+        } else if (pods.update(key.name(), summaries.get(key.name()), () -> brakes.of(key.name()))) {
+            context.feed()
+                    .list(FeedFilter.of(Resources.PODS).onNode(key.name()))
+                    .objects()
+                    .forEach(pod -> backlog.add(pod.key(), queue));
         }
     }
 

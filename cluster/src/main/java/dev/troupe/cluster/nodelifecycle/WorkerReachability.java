@@ -10,15 +10,18 @@ import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
 import dev.troupe.protocol.feed.ChangeFeed;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * The reachability of workers. With a replicated journal a silent worker's machine is asked, as that of a control node is:
- * without a reply it is lost after 1.5 s, a paused agent gets 5 s, and one that restarts a minute.
+ * without a reply it is lost after 1.5 s, a paused agent gets 5 s, and one that restarts a minute. {@link Congestion} adds
+ * to these times.
  */
 final class WorkerReachability {
     private final WorkerHeartbeats heartbeats;
@@ -26,6 +29,11 @@ final class WorkerReachability {
     private final MachineProbes probes;
     private final BooleanSupplier probing;
     private final Function<String, Optional<InetSocketAddress>> agents;
+
+    private final Congestion congestion;
+
+    /** The allowance with which each worker was given up. Later evidence does not bring it back. */
+    private final Map<String, Duration> givenUpWith = new HashMap<>();
 
     /** The nodes whose machines are being asked. */
     private final Map<String, InetSocketAddress> asked = new HashMap<>();
@@ -36,7 +44,9 @@ final class WorkerReachability {
             LeaseSettings settings,
             MachineProbes probes,
             BooleanSupplier probing,
-            Function<String, Optional<InetSocketAddress>> agents) {
+            Function<String, Optional<InetSocketAddress>> agents,
+            LongSupplier nanoTime) {
+        this.congestion = new Congestion(heartbeats, settings, nanoTime);
         this.heartbeats = heartbeats;
         this.settings = settings;
         this.probes = probes;
@@ -60,8 +70,29 @@ final class WorkerReachability {
                 : settings.workerPatience().dividedBy(2);
     }
 
-    /** Empty for a node without worker heartbeats. */
+    /**
+     * Call this several times a second.
+     *
+     * @param workers all that have a Node
+     */
+    void observe(Collection<String> workers) {
+        heartbeats.registered(workers.size());
+        congestion.observe(workers, heartbeats.measureLag());
+    }
+
+    /** Empty for a node without worker heartbeats, unless it is a worker that is still awaited. */
     Optional<NodeReachability> of(String node) {
+        Duration allowance = givenUpWith.getOrDefault(node, congestion.allowance());
+        Optional<NodeReachability> found = of(node, allowance);
+        if (found.isEmpty() || found.get() == NodeReachability.HERE) {
+            givenUpWith.remove(node);
+        } else if (!found.get().mayAnswer()) {
+            givenUpWith.put(node, allowance);
+        }
+        return found.isEmpty() && congestion.awaits(node) ? Optional.of(NodeReachability.UNKNOWN) : found;
+    }
+
+    private Optional<NodeReachability> of(String node, Duration allowance) {
         boolean silent = probing.getAsBoolean()
                 && heartbeats
                         .silence(node)
@@ -73,7 +104,7 @@ final class WorkerReachability {
         InetSocketAddress agent =
                 silent ? asked.computeIfAbsent(node, _ -> agents.apply(node).orElse(null)) : null;
         if (agent == null) {
-            return heartbeats.presence(node, settings.workerPatience(), settings.restartGrace());
+            return heartbeats.presence(node, settings.workerPatience().plus(allowance), settings.restartGrace());
         }
         MachineProbes.Reply reply = probes.ask(agent);
         Duration patience = probes.patience(reply == MachineProbes.Reply.NONE);
@@ -81,7 +112,7 @@ final class WorkerReachability {
             patience = settings.workerPatience();
         }
         return heartbeats
-                .presence(node, patience, settings.restartGrace())
+                .presence(node, patience.plus(allowance), settings.restartGrace())
                 .map(found ->
                         found == NodeReachability.LOST && probes.isRestarting(agent) ? NodeReachability.AWAY : found);
     }

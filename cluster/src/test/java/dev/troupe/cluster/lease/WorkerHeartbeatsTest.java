@@ -31,12 +31,12 @@ class WorkerHeartbeatsTest {
 
     @Test
     void isLostOnceItHasBeenSilentForTooLong() {
-        sightings.seen("w1");
+        sightings.seen("w1", Duration.ZERO);
         pass(3);
         assertThat(presence()).contains(NodeReachability.HERE);
         pass(1);
         assertThat(presence()).contains(NodeReachability.LOST);
-        sightings.seen("w1");
+        sightings.seen("w1", Duration.ZERO);
         assertThat(presence()).contains(NodeReachability.HERE);
     }
 
@@ -51,7 +51,7 @@ class WorkerHeartbeatsTest {
 
     @Test
     void nobodyIsLostBecauseTheListenerStoodStill() {
-        sightings.seen("w1");
+        sightings.seen("w1", Duration.ZERO);
         pass(10);
         sightings.stoodStill(Duration.ofSeconds(10));
         assertThat(presence()).contains(NodeReachability.UNKNOWN);
@@ -63,7 +63,7 @@ class WorkerHeartbeatsTest {
 
     @Test
     void aPauseOfTheListenerRevivesNobodyWhoIsLongLost() {
-        sightings.seen("w1");
+        sightings.seen("w1", Duration.ZERO);
         pass(100);
         sightings.stoodStill(Duration.ofSeconds(2));
         assertThat(presence()).contains(NodeReachability.LOST);
@@ -71,7 +71,7 @@ class WorkerHeartbeatsTest {
 
     @Test
     void forgetsNodesThatAreGone() {
-        sightings.seen("w1");
+        sightings.seen("w1", Duration.ZERO);
         sightings.forget("w1");
         assertThat(presence()).isEmpty();
     }

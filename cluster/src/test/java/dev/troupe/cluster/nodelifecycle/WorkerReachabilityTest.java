@@ -37,8 +37,9 @@ class WorkerReachabilityTest {
                 new LeaseSettings(second, second, second, Duration.ofMinutes(2), Duration.ofMillis(setting)),
                 new MachineProbes(new TimeoutScale(1), clock, _ -> CompletableFuture.completedFuture(reply)),
                 () -> replicated,
-                _ -> Optional.of(new InetSocketAddress("192.0.2.7", 10250)));
-        heartbeats.seen("w");
+                _ -> Optional.of(new InetSocketAddress("192.0.2.7", 10250)),
+                clock);
+        heartbeats.seen("w", Duration.ZERO);
 
         while (workers.of("w").orElseThrow() == NodeReachability.HERE) {
             millis += 50;
@@ -48,7 +49,7 @@ class WorkerReachabilityTest {
         assertThat(millis).isEqualTo(after);
         millis += 60_000;
         assertThat(workers.of("w")).contains(NodeReachability.LOST);
-        heartbeats.seen("w");
+        heartbeats.seen("w", Duration.ZERO);
         assertThat(workers.of("w")).contains(NodeReachability.HERE);
     }
 }

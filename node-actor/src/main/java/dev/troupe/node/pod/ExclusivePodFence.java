@@ -100,6 +100,7 @@ public final class ExclusivePodFence {
         } else if (!time.equals(listed.get(uid))) {
             watchdog.put(uid, time.plus(grace));
             listed.put(uid, time);
+            lease.relyOn();
         }
         return true;
     }
@@ -110,6 +111,11 @@ public final class ExclusivePodFence {
             listed.forEach((uid, own) -> watchdog.put(uid, own.plus(time)));
             grace = time;
         }
+    }
+
+    /** Whether the watchdog would stop a pod after the end of the lease. */
+    public synchronized boolean guardsPods() {
+        return !listed.isEmpty() || !inherited.isEmpty();
     }
 
     /** Whether a restart of the agent would now cost pods their lives. */

@@ -3,25 +3,25 @@ package dev.troupe.node.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
-import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.node.GatewayPaths;
 import dev.troupe.protocol.node.LocalNodeLease;
-import java.net.http.HttpTimeoutException;
+import dev.troupe.protocol.node.NodeLeaseService;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -31,13 +31,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Renews a worker's lease through any control node that answers; the lease counts from the time of the request. It has
- * its own connections, so that the worker's other traffic cannot delay the renewal.
+ * its own connections, so that the worker's other traffic cannot delay the renewal. Each control node gets one request at
+ * a time, and a late answer counts too. {@link LeasePace} has the times.
  */
 public final class WorkerLease implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerLease.class);
     private static final int OK = 200;
-    private static final int MOST_SLOWNESS = 4;
-    private static final long SECOND_NODE_MILLIS = 250;
+    private static final long UNUSED_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final String path;
     private final LocalNodeLease lease;
@@ -45,36 +45,62 @@ public final class WorkerLease implements AutoCloseable {
     private final Supplier<SSLContext> tls;
     private final Duration timeout;
     private final LongConsumer renewed;
-    private final Map<String, RestClient> connections = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("troupe-lease").factory());
-    private int preferred;
+    private final LeasePace pace;
+    private final Thread thread;
+    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    private final Map<String, LeaseConnection> connections = new ConcurrentHashMap<>();
+    private volatile int preferred;
+    private volatile boolean closed;
+
+    // Only the thread uses these.
+    private final Set<String> awaited = new HashSet<>();
+    private final Map<String, Long> lastAsked = new HashMap<>();
+    private final Map<String, String> failures = new TreeMap<>();
+    private long grantedAt;
+    private long dueAt;
     private boolean refused;
 
-    /** Multiplies the timeout while no control node answers in time: a busy one may need longer for a new connection. */
-    private int slowness = 1;
+    private sealed interface Event {}
+
+    private record Request(int place, String address, long at, Duration slower) {}
+
+    /** A control node's answer, or why there is none. */
+    private record Ended(
+            Request request,
+            @Nullable RestResponse response,
+            @Nullable Throwable failure) implements Event {}
+
+    private record Stopping() implements Event {}
+
+    private record Closed() implements Event {}
 
     private WorkerLease(
             String node,
             LocalNodeLease lease,
             ControlNodeAddresses servers,
             Supplier<SSLContext> tls,
+            Duration interval,
             Duration timeout,
-            LongConsumer renewed) {
+            LongConsumer renewed,
+            Thread.Builder threads) {
         this.path = GatewayPaths.of(node, GatewayPaths.LEASE);
         this.lease = lease;
         this.servers = servers;
         this.tls = tls;
         this.timeout = timeout;
         this.renewed = renewed;
+        this.pace = new LeasePace(interval, timeout, lease::isReliedOn, new Random());
         this.preferred = node.hashCode();
+        this.grantedAt = lease.now();
+        this.dueAt = grantedAt;
+        this.thread = threads.name("troupe-lease").unstarted(this::run);
     }
 
     /**
-     * Starts to renew the lease, until it is closed.
+     * Starts to renew the lease on virtual threads, until it is closed. For many workers in one JVM.
      *
      * @param tls presents this node's certificate; returns another context when that is renewed
-     * @param interval between two renewals
+     * @param interval between two renewals, unless the control nodes ask for a longer one
      * @param timeout of a request to one control node
      * @param renewed receives the remaining time of the lease in nanoseconds at each renewal
      */
@@ -86,75 +112,145 @@ public final class WorkerLease implements AutoCloseable {
             Duration interval,
             Duration timeout,
             LongConsumer renewed) {
-        WorkerLease kept = new WorkerLease(node, lease, servers, tls, timeout, renewed);
-        kept.timer.scheduleWithFixedDelay(kept::renewSafely, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
-        return kept;
+        return new WorkerLease(node, lease, servers, tls, interval, timeout, renewed, Thread.ofVirtual()).start();
     }
 
-    private void renewSafely() {
+    /** As {@link #keep}, for a node with real pods: a virtual thread would wait for others that compute. */
+    public static WorkerLease keepOnOwnThreads(
+            String node,
+            LocalNodeLease lease,
+            ControlNodeAddresses servers,
+            Supplier<SSLContext> tls,
+            Duration interval,
+            Duration timeout,
+            LongConsumer renewed) {
+        Thread.Builder own = Thread.ofPlatform().daemon();
+        return new WorkerLease(node, lease, servers, tls, interval, timeout, renewed, own).start();
+    }
+
+    private WorkerLease start() {
+        thread.start();
+        return this;
+    }
+
+    private void run() {
         try {
-            renew();
+            while (!closed) {
+                renewSafely();
+            }
+            // A request that arrived after the report of the stop would undo it.
+            long until = lease.now() + timeout.toNanos();
+            while (!awaited.isEmpty() && until - lease.now() > 0) {
+                if (events.poll(until - lease.now(), TimeUnit.NANOSECONDS) instanceof Ended ended) {
+                    awaited.remove(ended.request().address());
+                }
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.warn("cannot renew this node's lease", e);
         }
     }
 
-    /** A control node's answer, or why there is none. */
-    private record Attempt(
-            int place,
-            String address,
-            long askedAt,
-            @Nullable RestResponse response,
-            @Nullable Throwable failure) {}
+    private void renewSafely() throws InterruptedException {
+        try {
+            if (!await(dueAt, null)) {
+                renew();
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("cannot renew this node's lease", e);
+            dueAt = lease.now() + pace.failed().toNanos();
+        }
+    }
 
     /** Asks the next control node when the last one has failed, or has not answered soon. Until then this node looks silent. */
     private void renew() throws InterruptedException {
         List<String> all = servers.all();
-        BlockingQueue<Attempt> ended = new LinkedBlockingQueue<>();
-        List<String> failures = new ArrayList<>();
-        boolean timedOut = false;
-        for (int asked = 0; failures.size() < all.size(); ) {
-            if (asked < all.size()) {
-                int place = preferred + asked++;
-                attempt(place, all.get(Math.floorMod(place, all.size()))).thenAccept(ended::add);
+        int first = preferred;
+        for (int i = 0; i < all.size() && !closed; i++) {
+            String address = all.get(Math.floorMod(first + i, all.size()));
+            if (!awaited.contains(address)) {
+                Duration patience = pace.beforeNextNode(connection(address).isConnected());
+                ask(first + i, address);
+                if (await(lease.now() + patience.toNanos(), address)) {
+                    return;
+                }
             }
-            Attempt attempt = asked < all.size() ? ended.poll(SECOND_NODE_MILLIS, TimeUnit.MILLISECONDS) : ended.take();
-            if (attempt == null) {
-                continue;
-            }
-            RestResponse response = attempt.response();
-            if (response != null && response.status() == OK) {
-                preferred = attempt.place();
-                granted(attempt.askedAt(), Json.read(response.bytes()));
-                return;
-            }
-            Throwable why = response == null
-                    ? Failures.cause(Objects.requireNonNull(attempt.failure()))
-                    : StatusErrors.of(response);
-            timedOut |= why instanceof TimeoutException || why instanceof HttpTimeoutException;
-            failures.add(attempt.address() + ": " + Failures.text(why));
         }
-        slowness = timedOut ? Math.min(2 * slowness, MOST_SLOWNESS) : 1;
-        if (!refused) {
+        dueAt = lease.now() + pace.failed().toNanos();
+    }
+
+    private void ask(int place, String address) {
+        LeaseConnection connection = connection(address);
+        Request request = new Request(place, address, lease.now(), pace.slower());
+        String slower = request.slower().isZero()
+                ? ""
+                : "&" + NodeLeaseService.SLOWER + "=" + request.slower().toMillis();
+        connection
+                .send("POST", target() + slower, pace.limit(connection.isConnected(), connection.timeouts()))
+                .whenComplete((response, failure) -> events.add(new Ended(request, response, failure)));
+        awaited.add(address);
+        lastAsked.put(address, request.at());
+    }
+
+    /**
+     * Handles events until a time, or until a request to an address has failed. Returns true as soon as the lease is
+     * renewed or closed.
+     */
+    private boolean await(long until, @Nullable String address) throws InterruptedException {
+        while (!closed) {
+            switch (events.poll(until - lease.now(), TimeUnit.NANOSECONDS)) {
+                case null -> {
+                    return false;
+                }
+                case Ended ended -> {
+                    boolean granted = ended(ended);
+                    if (granted || ended.request().address().equals(address)) {
+                        return granted;
+                    }
+                }
+                case Stopping _ -> reportStop();
+                case Closed _ -> {}
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether it has renewed the lease. */
+    private boolean ended(Ended ended) {
+        Request request = ended.request();
+        RestResponse response = ended.response();
+        awaited.remove(request.address());
+        if (request.at() - grantedAt < 0) {
+            return false; // a later request has been granted
+        }
+        if (response != null && response.status() == OK) {
+            granted(request, Json.read(response.bytes()));
+            return true;
+        }
+        Throwable why =
+                response == null ? Failures.cause(Objects.requireNonNull(ended.failure())) : StatusErrors.of(response);
+        failures.put(request.address(), Failures.text(why));
+        if (!refused && failures.keySet().containsAll(servers.all())) {
+            refused = true;
             LOG.info(
                     "no control node renews this node's lease: {}. If all have other addresses now, run troupe change-address --server HOST:PORT",
-                    failures);
+                    failures.entrySet().stream()
+                            .map(each -> each.getKey() + ": " + each.getValue())
+                            .toList());
         }
-        refused = true;
+        return false;
     }
 
-    private CompletableFuture<Attempt> attempt(int place, String address) {
-        long askedAt = lease.now();
-        return ask(address, "POST")
-                .handle((response, failure) -> new Attempt(place, address, askedAt, response, failure));
-    }
-
-    private void granted(long askedAt, JsonNode answer) {
-        lease.extendTo(askedAt
-                + TimeUnit.MILLISECONDS.toNanos(answer.path("leaseMillis").asLong()));
+    private void granted(Request request, JsonNode answer) {
+        Duration lasting = Duration.ofMillis(answer.path("leaseMillis").asLong());
+        lease.extendTo(request.at() + lasting.toNanos());
         renewed.accept(lease.leftNanos());
+        preferred = request.place();
+        grantedAt = request.at();
+        long now = lease.now();
+        Duration offered =
+                Duration.ofMillis(answer.path(NodeLeaseService.SLOWER).asLong());
+        Duration took = Duration.ofNanos(now - request.at());
+        dueAt = now + pace.granted(lasting, request.slower(), offered, took).toNanos();
         List<String> told = new ArrayList<>();
         answer.path("servers").forEach(server -> told.add(server.asText()));
         servers.learn(told);
@@ -162,65 +258,56 @@ public final class WorkerLease implements AutoCloseable {
             LOG.info("this node's lease is renewed again");
         }
         refused = false;
-        slowness = 1;
+        failures.clear();
+        closeUnused(now);
     }
 
-    /** Closes a connection that fails: a hanging one would hang again. */
-    private CompletableFuture<RestResponse> ask(String address, String method) {
-        Duration limit = timeout.multipliedBy(slowness);
-        RestClient server = connection(address, limit);
-        return server.request(method, path + "?atLeast=" + servers.eraStart())
-                .timeout(limit)
-                .sendAsync()
-                .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((_, failure) -> {
-                    if (failure != null && connections.remove(address, server)) {
-                        server.close();
-                    }
-                });
+    /** Each open client has a thread. */
+    private void closeUnused(long now) {
+        lastAsked.entrySet().removeIf(asked -> {
+            boolean unused = now - asked.getValue() > UNUSED_NANOS && !awaited.contains(asked.getKey());
+            if (unused) {
+                connection(asked.getKey()).close();
+            }
+            return unused;
+        });
     }
 
-    private RestClient connection(String address, Duration limit) {
-        SSLContext current = tls.get();
-        RestClient known = connections.get(address);
-        if (known != null && known.uses(current)) {
-            return known;
-        }
-        if (known != null) {
-            known.close();
-        }
-        RestClient next = ControlNodeClients.create(address, current, limit);
-        connections.put(address, next);
-        return next;
+    private LeaseConnection connection(String address) {
+        return connections.computeIfAbsent(address, _ -> new LeaseConnection(address, tls, thread.isVirtual()));
+    }
+
+    private String target() {
+        return path + "?atLeast=" + servers.eraStart();
     }
 
     /** Reports that this node is about to stop, so that it gets a restart grace. The renewals go on. */
     public void announceStop() {
-        timer.execute(this::reportStop);
+        events.add(new Stopping());
     }
 
-    private void reportStop() {
-        try {
-            List<String> all = servers.all();
-            ask(all.get(Math.floorMod(preferred, all.size())), "DELETE").get();
-        } catch (ExecutionException e) {
-            LOG.info("cannot report the stop of this node: {}", Failures.text(e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private CompletableFuture<?> reportStop() {
+        List<String> all = servers.all();
+        return connection(all.get(Math.floorMod(preferred, all.size())))
+                .send("DELETE", target(), timeout.multipliedBy(2))
+                .exceptionally(failure -> {
+                    LOG.info("cannot report the stop of this node: {}", Failures.text(failure));
+                    return null;
+                });
     }
 
     /** Ends the renewals, and reports to the control nodes that this node stops in an orderly way. */
     @Override
     public void close() {
-        timer.shutdown();
+        closed = true;
+        events.add(new Closed());
         try {
-            timer.awaitTermination(timeout.toMillis() * 2, TimeUnit.MILLISECONDS);
-            reportStop();
+            thread.join(timeout.multipliedBy(3));
+            reportStop().join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            connections.values().forEach(RestClient::close);
+            connections.values().forEach(LeaseConnection::close);
         }
     }
 }

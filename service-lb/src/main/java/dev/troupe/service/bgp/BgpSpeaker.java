@@ -162,6 +162,9 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
             plan = plan();
             BgpMetrics.routes(plan);
         }
+        if (!plan.sessions().isEmpty()) {
+            parts.lease().relyOn();
+        }
         busy = true;
         SpeakerPlan wanted = plan;
         getContext()

@@ -5,9 +5,12 @@ import java.util.function.LongSupplier;
 
 /** This node's lease, on its own monotonic clock. It is expired at first. */
 public final class LocalNodeLease implements NodeLease {
+    private static final long RELIANCE_NANOS = 10_000_000_000L;
+
     private final LongSupplier nanoTime;
     private final AtomicLong until;
     private long earlierLapsesNanos;
+    private volatile long reliedOnAt;
 
     /**
      * @param nanoTime a monotonic clock that continues while this JVM is suspended
@@ -15,6 +18,17 @@ public final class LocalNodeLease implements NodeLease {
     public LocalNodeLease(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.until = new AtomicLong(nanoTime.getAsLong());
+        this.reliedOnAt = until.get(); // the pods of an earlier JVM are not known yet
+    }
+
+    @Override
+    public void relyOn() {
+        reliedOnAt = nanoTime.getAsLong();
+    }
+
+    /** Whether the lease is new, or {@link #relyOn} still holds. */
+    public boolean isReliedOn() {
+        return nanoTime.getAsLong() - reliedOnAt < RELIANCE_NANOS;
     }
 
     @Override

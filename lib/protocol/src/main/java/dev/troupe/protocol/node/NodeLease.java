@@ -14,6 +14,12 @@ public interface NodeLease {
     /** Whether the lease is valid at this moment. Costs one read of the clock. */
     boolean valid();
 
+    /**
+     * Says that the end of the lease would harm something here, so that it is renewed as often as in a small cluster. Holds
+     * for ten seconds.
+     */
+    default void relyOn() {}
+
     /** The sum of all times without a valid lease, up to this moment. It stays the same only while the lease lasts. */
     default long lapsedNanos() {
         return 0;

@@ -8,16 +8,34 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Renews the leases of workers, which are no members of the cluster, and reports the renewals of all nodes. */
 public interface NodeLeaseService {
+    /**
+     * In the query of a worker's request, how much longer than usual it may wait before the next one. In the answer, how
+     * much the control nodes allow. Absent for 0.
+     */
+    String SLOWER = "slowerMillis";
 
     /**
-     * Asks the control nodes to renew a worker's lease. Completes when more than half of them have agreed, with the
-     * duration of the lease, counted from the worker's request. Fails with a 503 {@link ApiException} if they do not
-     * agree.
+     * A renewed lease.
+     *
+     * @param duration counted from the worker's request
+     * @param slower how much longer than usual the worker may wait between its requests
      */
-    CompletionStage<Duration> renew(String node);
+    record Renewal(Duration duration, Duration slower) {}
+
+    /**
+     * Asks the control nodes to renew a worker's lease. Completes when more than half of them have agreed. Fails with a
+     * 503 {@link ApiException} if they do not.
+     *
+     * @param slower how much longer than usual the worker says it may wait before its next request; not negative
+     */
+    CompletionStage<Renewal> renew(String node, Duration slower);
+
+    /** Names a thread that receives the requests of workers. While it lags, their silence proves nothing. */
+    default void arrivesOn(Executor thread) {}
 
     /** Informs the control nodes that a worker shuts down in order and will return. */
     void leave(String node);
@@ -37,7 +55,7 @@ public interface NodeLeaseService {
     static NodeLeaseService closed() {
         return new NodeLeaseService() {
             @Override
-            public CompletionStage<Duration> renew(String node) {
+            public CompletionStage<Renewal> renew(String node, Duration slower) {
                 return CompletableFuture.failedFuture(ApiException.unavailable("this server renews no leases", 0));
             }
 
