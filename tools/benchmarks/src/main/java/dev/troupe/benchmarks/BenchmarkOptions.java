@@ -30,6 +30,11 @@ final class BenchmarkOptions {
         return BenchCluster.open(directory, nodes);
     }
 
+    /** Whether a cluster or a number of operations was given. */
+    boolean hasTarget() {
+        return directory != null || count > 0;
+    }
+
     int count(int otherwise) {
         return count > 0 ? count : otherwise;
     }

@@ -1,95 +1,98 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.benchmarks.client.ApiClient;
-import dev.troupe.benchmarks.client.ClusterAccess;
-import dev.troupe.benchmarks.client.Http2Client;
-import dev.troupe.benchmarks.client.Watch;
 import dev.troupe.benchmarks.cluster.BenchCluster;
-import dev.troupe.benchmarks.cluster.SimulatedNodes;
-import dev.troupe.benchmarks.measure.LiveHeap;
-import dev.troupe.benchmarks.measure.Load;
-import io.vertx.core.http.HttpMethod;
-import java.io.IOException;
+import dev.troupe.benchmarks.fleet.Fleet;
+import dev.troupe.cli.local.LocalNetwork;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** A cluster with many nodes, pods and other objects. Only the nodes are simulated. */
-@Command(name = "scale", description = "Memory, scheduling, lists and recovery of a cluster with many simulated nodes.")
+/** Large clusters. Each part has a cluster of its own. */
+@Command(
+        name = "scale",
+        description = "What many objects and many workers cost, and how a large cluster takes failures.")
 final class ScaleBenchmark implements Callable<Integer> {
-    private static final int PODS_A_NODE = 20;
-    private static final int MAPS_A_POD = 2;
-    private static final int LISTS = 3;
-    private static final long TIMEOUT_MILLIS = 3_600_000;
-    private static final double NANOS_PER_SECOND = 1e9;
-    private static final double BYTES_A_KIB = 1024;
+    /** With a pod subnet for each of 4,096 nodes. */
+    private static final LocalNetwork NETWORK = new LocalNetwork(
+            "10.128.0.0/12",
+            LocalNetwork.USUAL.nodePrefix(),
+            LocalNetwork.USUAL.serviceCidr(),
+            LocalNetwork.USUAL.vtep());
 
     @Mixin
     private BenchmarkOptions target = new BenchmarkOptions();
 
+    @Option(
+            names = "--parts",
+            split = ",",
+            paramLabel = "PART",
+            description = "Of objects, workers and lists (default: all; with -n or --dir, objects).")
+    private List<String> parts = List.of();
+
+    @Option(
+            names = "--workers",
+            split = ",",
+            paramLabel = "N",
+            description = "The sizes to which the workers grow (default: 100,1000).")
+    private List<Integer> sizes = List.of(100, 1000);
+
+    @Option(names = "--services", paramLabel = "N", description = "The Services beside the workers (default: 2000).")
+    private int services = 2000;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "The control nodes of the workers (default: 1).")
+    private int nodes = 1;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "How long an idle node is observed (default: 20).")
+    private int seconds = 20;
+
     @Override
     public Integer call() throws Exception {
-        int count = target.count(10_000);
-        int callers = target.callers(32);
-        try (BenchCluster cluster = target.open()) {
-            ApiClient client = cluster.client();
-            client.ensure("/api/v1/namespaces", Objects.namespace());
-            String prefix = Objects.prefix();
-            long empty = LiveHeap.bytes(cluster.pid());
-            int maps = count * MAPS_A_POD;
-            double created = Load.run(maps, callers, i -> client.create(Objects.MAPS, Objects.map(prefix + i)))
-                    .demand()
-                    .rate();
-            print("scale maps=%d creates/s=%.0f", maps, created);
-            long before = LiveHeap.bytes(cluster.pid());
-            print("scale memoryOfAMap.KiB=%.1f", (before - empty) / BYTES_A_KIB / maps);
-            int nodes = count / PODS_A_NODE;
-            try (SimulatedNodes simulated = SimulatedNodes.open(client, Objects.PODS, nodes)) {
-                print("scale nodes=%d pods=%d bound/s=%.0f", nodes, count, bound(client, prefix, count, callers));
-                simulated.awaitRun(count, TIMEOUT_MILLIS);
-                long after = LiveHeap.bytes(cluster.pid());
-                print(
-                        "scale memoryOfAPod.KiB=%.1f liveHeap.MiB=%.0f",
-                        (after - before) / BYTES_A_KIB / count, after / BYTES_A_KIB / BYTES_A_KIB);
-                list(cluster);
-                List<String> pods = IntStream.range(0, count)
-                        .mapToObj(i -> Objects.PODS + '/' + prefix + i)
-                        .toList();
-                print("scale %s", RecoveryTimes.afterKill(cluster, pods, callers));
+        List<String> all = target.hasTarget() ? List.of("objects") : List.of("objects", "workers", "lists");
+        for (String part : parts.isEmpty() ? all : parts) {
+            switch (part) {
+                case "objects" -> {
+                    try (BenchCluster cluster = target.open()) {
+                        ManyObjects.measure(cluster, target.count(10_000), target.callers(32));
+                    }
+                }
+                case "lists" -> {
+                    try (BenchCluster cluster = target.open()) {
+                        LargeLists.measure(cluster, target.count(100_000));
+                    }
+                }
+                case "workers" -> workers();
+                default -> throw new IllegalArgumentException("no part " + part + "; choose objects, workers or lists");
             }
         }
         return 0;
     }
 
-    /** Creates pods; returns how many per second were bound, from the first request until the last one was. */
-    private static double bound(ApiClient client, String prefix, int count, int callers) throws Exception {
-        try (Watch watch = Watch.open(client, Objects.PODS, (name, line) -> line.contains("\"nodeName\""))) {
-            long begin = System.nanoTime();
-            Load.run(count, callers, i -> client.create(Objects.PODS, pod(prefix + i)))
-                    .demand();
-            return count * NANOS_PER_SECOND / (watch.awaitCount(count, TIMEOUT_MILLIS) - begin);
+    private void workers() throws Exception {
+        try (BenchCluster cluster = BenchCluster.openWith(nodes, NETWORK)) {
+            ApiClient client = cluster.client();
+            try (Fleet fleet = Fleet.open(client, cluster)) {
+                FleetLoad load = new FleetLoad(client, fleet, services);
+                load.create();
+                WorkerCosts costs = new WorkerCosts(cluster, fleet, load, Duration.ofSeconds(seconds));
+                Herds herds = new Herds(cluster, fleet, load);
+                for (int size : sizes) {
+                    Instant registered = costs.measure(size);
+                    print("scale workers=%d healthyLost=%d", size, herds.lostSince(registered, Set.of()));
+                }
+                herds.restart();
+                herds.failure();
+            }
         }
     }
 
-    /** With the client that has native TLS: the JDK's would take twenty times as long as the server. */
-    private static void list(BenchCluster cluster) throws IOException, InterruptedException {
-        try (Http2Client client = new Http2Client(ClusterAccess.read(cluster.kubeconfig()))) {
-            Load.Result lists = client.run(LISTS, 1, i -> new Http2Client.Call(HttpMethod.GET, Objects.PODS, ""));
-            print(
-                    "scale list.ms=%.0f list.MiB=%.0f",
-                    lists.latencies().percentileMillis(0.5), client.received() / BYTES_A_KIB / BYTES_A_KIB / LISTS);
-        }
-    }
-
-    private static String pod(String name) {
-        return """
-                {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":%s}""".formatted(name, Objects.simulated("Always"));
-    }
-
-    private static void print(String format, Object... values) {
+    static void print(String format, Object... values) {
         System.out.println(String.format(Locale.ROOT, format, values));
     }
 }

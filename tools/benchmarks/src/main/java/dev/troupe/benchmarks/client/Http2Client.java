@@ -41,12 +41,19 @@ public final class Http2Client implements AutoCloseable {
     private final Context loop = vertx.getOrCreateContext();
     private final List<HttpClient> connections;
     private final String token;
+    private final String accepted;
     private final LongAdder received = new LongAdder();
 
     /** A request. The body is an object, a merge patch, or empty. */
     public record Call(HttpMethod method, String path, String body) {}
 
     public Http2Client(ClusterAccess access) {
+        this(access, ApiClient.JSON);
+    }
+
+    /** @param accepted the media type of responses */
+    public Http2Client(ClusterAccess access, String accepted) {
+        this.accepted = accepted;
         HttpClientOptions options = new HttpClientOptions()
                 .setDefaultHost(access.server().getHost())
                 .setDefaultPort(
@@ -116,7 +123,7 @@ public final class Http2Client implements AutoCloseable {
                 .get(number % CONNECTIONS)
                 .request(call.method(), call.path())
                 .compose(request -> {
-                    request.putHeader(HttpHeaders.ACCEPT, ApiClient.JSON);
+                    request.putHeader(HttpHeaders.ACCEPT, accepted);
                     if (!token.isEmpty()) {
                         request.putHeader(HttpHeaders.AUTHORIZATION, "Bearer " + token);
                     }

@@ -142,10 +142,18 @@ public final class BenchCluster implements AutoCloseable {
 
     /** Kills the JVM of every node with SIGKILL; databases and containers keep running. Returns when all have ended. */
     public void killNodes() {
-        List<ProcessHandle> jvms = cluster.nodes().stream()
-                .map(LocalCluster.NodeStatus::pid)
-                .flatMap(pid -> ProcessHandle.of(pid).stream())
-                .toList();
+        kill(jvms());
+    }
+
+    /** Kills the first node's JVM, and returns when it is Ready again. */
+    public void restartFirstNode() {
+        kill(List.of(pid()));
+        up();
+    }
+
+    private static void kill(List<Long> pids) {
+        List<ProcessHandle> jvms =
+                pids.stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
         jvms.forEach(ProcessHandle::destroyForcibly);
         for (ProcessHandle jvm : jvms) {
             if (!ProcessExit.await(jvm, KILL_LIMIT)) {
@@ -169,6 +177,11 @@ public final class BenchCluster implements AutoCloseable {
     /** The administrator's kubeconfig. */
     public Path kubeconfig() {
         return directory.kubeconfig();
+    }
+
+    /** The file with the certificate of the cluster's CA. */
+    public Path authority() {
+        return directory.pki().resolve("ca.crt");
     }
 
     /** TLS with the admin's certificate. */

@@ -1,0 +1,76 @@
+package dev.troupe.benchmarks.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.pki.Identity;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** A JVM of workers. It answers each line of {@link FleetJvm} with a number, and ends with its input. */
+public final class FleetMain {
+    private final List<FleetWorker> workers = new ArrayList<>();
+    private final FleetWorker.Shared shared;
+
+    private FleetMain(FleetWorker.Shared shared) {
+        this.shared = shared;
+    }
+
+    /** @param arguments a folder for the workers, the CA's certificate, and {@code host:port} of each control node */
+    public static void main(String[] arguments) {
+        PrintStream answers = System.out;
+        System.setOut(System.err); // the log
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+            FleetMain fleet = start(List.of(arguments));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                answers.println(fleet.answer(Json.read(line)));
+            }
+        } catch (IOException | RuntimeException e) {
+            e.printStackTrace(System.err);
+            Runtime.getRuntime().halt(1);
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static FleetMain start(List<String> arguments) throws IOException {
+        ActorSystem<Void> system = ActorSystem.create(
+                Behaviors.empty(),
+                "troupe",
+                ConfigFactory.parseString("pekko.actor.provider = local").withFallback(ConfigFactory.load()));
+        return new FleetMain(new FleetWorker.Shared(
+                system,
+                arguments.subList(2, arguments.size()),
+                Identity.readCertificate(Path.of(arguments.get(1))),
+                Path.of(arguments.getFirst())));
+    }
+
+    private long answer(JsonNode question) {
+        return switch (FleetJvm.Question.valueOf(Json.text(question, FleetJvm.QUESTION))) {
+            case START -> {
+                workers.add(new FleetWorker(JoinedWorker.read(question), shared));
+                yield workers.size();
+            }
+            case REGISTERED ->
+                workers.stream().filter(FleetWorker::hasRegistered).count();
+            case CONTAINERS ->
+                workers.stream().mapToLong(FleetWorker::containers).sum();
+            case HAVE -> {
+                ResourceKey key = new ResourceKey(
+                        Json.text(question, "resource"), Json.text(question, "namespace"), Json.text(question, "name"));
+                long revision = question.path("revision").asLong();
+                yield workers.stream()
+                        .filter(worker -> worker.has(key, revision))
+                        .count();
+            }
+        };
+    }
+}
