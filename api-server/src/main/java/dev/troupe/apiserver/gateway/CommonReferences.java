@@ -77,10 +77,16 @@ final class CommonReferences {
         changedReferences.clear();
     }
 
+    /** One odd object must not end the feeds of all workers. */
     private Set<ResourceKey> references(StoredObject user) {
-        if (user.key().resource().equals(Gateways.GATEWAYS)) {
-            return Gateways.needs(user, feed);
+        try {
+            if (user.key().resource().equals(Gateways.GATEWAYS)) {
+                return Gateways.needs(user, feed);
+            }
+            return IngressClasses.isOurs(user.view(), feed) ? IngressClasses.secrets(user.view()) : Set.of();
+        } catch (RuntimeException e) {
+            FeedLoop.FAILURES.warn("find the certificates of", user.key(), e);
+            return Set.of();
         }
-        return IngressClasses.isOurs(user.view(), feed) ? IngressClasses.secrets(user.view()) : Set.of();
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.gateway;
 
+import java.util.function.Supplier;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.gateway.Batch.Stage;
@@ -73,7 +74,7 @@ final class OwnObjects {
         if (nodeChanged || bgpChanges != cluster.bgpChanges()) {
             nodeChanged = false;
             bgpChanges = cluster.bgpChanges();
-            Set<ResourceKey> passwords = BgpPeers.secretsOf(node, cluster.feed);
+            Set<ResourceKey> passwords = orNone(node, () -> BgpPeers.secretsOf(node, cluster.feed));
             changedReferences.addAll(needs.learn(BGP, passwords));
             changedReferences.addAll(needs.keep(BGP, passwords));
         }
@@ -93,7 +94,21 @@ final class OwnObjects {
         if (resource.equals(Resources.PODS)
                 && (before == null
                         || !before.view().path("spec").equals(object.view().path("spec")))) {
-            changedReferences.addAll(needs.learn(object.header().uid(), PodObjectReferences.of(object.as(Pod.class))));
+            changedReferences.addAll(needs.learn(object.header().uid(), references(object)));
+        }
+    }
+
+    private static Set<ResourceKey> references(StoredObject pod) {
+        return orNone(pod.key(), () -> PodObjectReferences.of(pod.as(Pod.class)));
+    }
+
+    /** One odd object must not keep the others from the worker. */
+    private static Set<ResourceKey> orNone(Object user, Supplier<Set<ResourceKey>> references) {
+        try {
+            return references.get();
+        } catch (RuntimeException e) {
+            FeedLoop.FAILURES.warn("find the Secrets and ConfigMaps of", user, e);
+            return Set.of();
         }
     }
 
