@@ -183,7 +183,7 @@ public final class ControlPlaneClient implements AutoCloseable {
         while (open) {
             List<String> all = servers.all();
             String address = all.get(Math.floorMod(next++, all.size()));
-            RestClient server = ControlNodeClients.create(address, tls.get(), CONNECT_TIMEOUT);
+            RestClient server = ControlNodeClients.createForFeed(address, tls.get(), CONNECT_TIMEOUT);
             try {
                 listen(server);
                 LOG.info("this node's certificate was renewed, reconnecting with it");
