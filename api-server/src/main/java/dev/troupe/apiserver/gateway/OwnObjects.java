@@ -1,6 +1,5 @@
 package dev.troupe.apiserver.gateway;
 
-import java.util.function.Supplier;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.gateway.Batch.Stage;
@@ -14,6 +13,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What one worker alone has been sent: its Node, ResourceSlices and pods, and the objects to which these refer. For one thread. */

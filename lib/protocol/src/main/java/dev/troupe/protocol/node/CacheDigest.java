@@ -1,6 +1,7 @@
 package dev.troupe.protocol.node;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
@@ -34,7 +35,7 @@ public final class CacheDigest {
         try {
             bytes = Base64.getUrlDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw ApiException.badRequest("the digest is not base64: " + e.getMessage());
+            throw ApiException.badRequest("the digest is not base64: " + Failures.text(e));
         }
         if (bytes.length != BUCKETS * Long.BYTES) {
             throw ApiException.badRequest("the digest has " + bytes.length + " bytes, not " + BUCKETS * Long.BYTES);
