@@ -1,5 +1,6 @@
 package dev.troupe.controller;
 
+import java.time.Duration;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -17,4 +18,9 @@ public interface ObjectReconciler {
 
     /** Compares desired with observed state, and writes differences. Reads its view before it returns. */
     CompletionStage<ReconcileResult> reconcile(StoredObject self);
+
+    /** As {@link Reconciler#pause}. */
+    default Duration pause() {
+        return Duration.ZERO;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.controller;
 
+import java.time.Duration;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -76,6 +77,11 @@ final class OwnObject implements Reconciler<ResourceKey> {
         if (hasChanged(result.failed())) {
             queue.accept(key);
         }
+    }
+
+    @Override
+    public Duration pause(ResourceKey own) {
+        return reconciler.pause();
     }
 
     /**

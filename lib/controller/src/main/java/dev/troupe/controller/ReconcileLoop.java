@@ -55,12 +55,14 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private final Map<K, ReconcileResult> unseen = new HashMap<>();
 
     private int running;
+    private long highestUnseen;
+    private boolean awaitsFeed;
     private boolean synced;
     private boolean finished;
     private long wakesAtNanos;
 
     /** Messages of this actor. It sends most of them itself. */
-    public sealed interface Message permits Requested, HealthQuery, Told, Heard, Written, Reconciled, Due {}
+    public sealed interface Message permits Requested, HealthQuery, Told, Heard, Written, Reconciled, Paused, Due {}
 
     /** Requests a reconciliation for a reason outside the change feed. */
     public record Requested(Object key) implements Message {}
@@ -69,9 +71,11 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     private record Heard(Informer.Event event) implements Message {}
 
-    private record Written() implements Message {}
+    private record Written(long revision) implements Message {}
 
     private record Reconciled(Object key, ReconcileResult result) implements Message {}
+
+    private record Paused(Object key, ReconcileResult result) implements Message {}
 
     private record Due() implements Message {}
 
@@ -130,8 +134,9 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             }
             case Requested(Object key) -> request(key);
             case Heard(Informer.Event event) -> heard(event);
-            case Written written -> informer.requestBookmarks();
+            case Written(long revision) -> written(revision);
             case Reconciled(Object key, ReconcileResult result) -> reconciled(key, result);
+            case Paused(Object key, ReconcileResult result) -> release(key, result);
             case Due due -> {}
             case HealthQuery query -> query.answer().accept(trouble());
         }
@@ -160,6 +165,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     }
 
     private void heard(Informer.Event event) {
+        long before = view.revision();
         view.told(event);
         if (event instanceof Informer.Event.Changed(int filter, Change change)) {
             changed(change);
@@ -167,7 +173,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
                 follow();
             }
         }
-        if (!unseen.isEmpty()) {
+        if (!unseen.isEmpty() && view.revision() > before) {
             endSeen();
         }
     }
@@ -201,12 +207,41 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             end(key, result);
         } else {
             unseen.put(key, result);
+            highestUnseen = Math.max(highestUnseen, result.revision());
+            awaitFeed();
+        }
+    }
+
+    /** One wait for all keys, because each ends with a message from every filter. */
+    private void awaitFeed() {
+        if (!awaitsFeed) {
+            awaitsFeed = true;
+            long revision = highestUnseen;
             ActorRef<Message> me = getContext().getSelf();
-            context.feed().await(result.revision()).whenComplete((done, failure) -> me.tell(new Written()));
+            context.feed().await(revision).whenComplete((done, failure) -> me.tell(new Written(revision)));
+        }
+    }
+
+    private void written(long revision) {
+        awaitsFeed = false;
+        informer.requestBookmarks();
+        if (highestUnseen > revision) {
+            awaitFeed();
         }
     }
 
     private void end(K key, ReconcileResult result) {
+        Duration pause = reconciler.pause(key);
+        if (pause.isPositive()) {
+            timers.startSingleTimer(new Paused(key, result), pause);
+        } else {
+            release(key, result);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the key came from the queue
+    private void release(Object named, ReconcileResult result) {
+        K key = (K) named;
         if (result.failed()) {
             queue.failed(key);
             return;

@@ -1,5 +1,6 @@
 package dev.troupe.controller;
 
+import java.time.Duration;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -45,6 +46,14 @@ public interface Reconciler<K> {
 
     /** A reconciliation has ended. */
     default void reconciled(K key, ReconcileResult result, Consumer<K> queue) {}
+
+    /**
+     * How long the key waits for its next reconciliation, whatever changes meanwhile. Asked when the view contains the
+     * writes of the last one. See {@link Burst}.
+     */
+    default Duration pause(K key) {
+        return Duration.ZERO;
+    }
 
     /**
      * What a cluster needs from this controller and does not have yet, for {@code /readyz}; empty if nothing. Asked after

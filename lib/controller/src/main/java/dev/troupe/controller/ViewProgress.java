@@ -1,36 +1,44 @@
 package dev.troupe.controller;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.BitSet;
 
 /** Tracks the revision of an actor's view from the events of its {@link Informer}. For one thread. */
 final class ViewProgress {
-    private final List<Long> revisions = new ArrayList<>();
-    private final List<Boolean> synced = new ArrayList<>();
+    private long[] revisions = {};
+    private final BitSet synced = new BitSet();
+    private long lowest;
 
     /** Sets the number of followed filters. */
     void expect(int filters) {
-        while (revisions.size() < filters) {
-            revisions.add(0L);
-            synced.add(false);
+        if (revisions.length < filters) {
+            revisions = Arrays.copyOf(revisions, filters);
+            lowest = 0;
         }
     }
 
     void told(Informer.Event event) {
         int filter = event.filter();
-        revisions.set(filter, Math.max(revisions.get(filter), event.revision()));
+        long before = revisions[filter];
+        revisions[filter] = Math.max(before, event.revision());
+        if (before == lowest) {
+            lowest = Long.MAX_VALUE;
+            for (long revision : revisions) {
+                lowest = Math.min(lowest, revision);
+            }
+        }
         if (event instanceof Informer.Event.Synced) {
-            synced.set(filter, true);
+            synced.set(filter);
         }
     }
 
     /** Whether all objects that existed when the filters were added have been received. */
     boolean complete() {
-        return !synced.isEmpty() && !synced.contains(false);
+        return revisions.length > 0 && synced.cardinality() == revisions.length;
     }
 
     /** The view contains all changes up to this revision. */
     long revision() {
-        return revisions.stream().mapToLong(Long::longValue).min().orElse(0);
+        return lowest;
     }
 }

@@ -44,6 +44,8 @@ class ReconcileLoopTest {
     private final AtomicInteger refusals = new AtomicInteger();
     private volatile RuntimeException failure = new IllegalStateException("refused");
 
+    private volatile Duration pause = Duration.ZERO;
+
     @AfterEach
     void stop() {
         actors.shutdownTestKit();
@@ -61,6 +63,11 @@ class ReconcileLoopTest {
         public void changed(Change change, Consumer<ResourceKey> queue) {
             ResourceKey key = change.object().key();
             queue.accept(new ResourceKey(ORIGINALS, key.namespace(), key.name()));
+        }
+
+        @Override
+        public Duration pause(ResourceKey key) {
+            return key.name().equals("busy") ? pause : Duration.ZERO;
         }
 
         @Override
@@ -165,6 +172,29 @@ class ReconcileLoopTest {
                 .filter(line -> line.getLevel() == Level.WARN)
                 .map(ILoggingEvent::getFormattedMessage)
                 .toList();
+    }
+
+    @Test
+    void aPausedKeyWaitsWhileOthersGoOn() {
+        pause = Duration.ofHours(1);
+        actors.spawn(ReconcileLoop.create(context, new Copies()));
+        createOriginal("busy");
+        await().until(() -> views.contains("busy lacks"));
+
+        createOriginal("calm");
+
+        await().until(() -> views.contains("calm has"));
+        assertThat(views).doesNotContain("busy has");
+    }
+
+    @Test
+    void aChangeDuringAPauseIsReconciledAfterIt() {
+        pause = Duration.ofMillis(20);
+        actors.spawn(ReconcileLoop.create(context, new Copies()));
+
+        createOriginal("busy");
+
+        await().until(() -> views.contains("busy has"));
     }
 
     @Test
