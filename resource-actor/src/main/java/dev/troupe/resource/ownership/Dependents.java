@@ -1,5 +1,6 @@
 package dev.troupe.resource.ownership;
 
+import java.util.Comparator;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
@@ -38,7 +39,10 @@ final class Dependents {
         }
     }
 
-    /** The objects with this uid in their owner references. */
+    /**
+     * The objects with this uid in their owner references, oldest write first. Pods came into EndpointSlices in about this
+     * order, so their deletion changes few slices at a time.
+     */
     List<StoredObject> of(String ownerUid) {
         List<StoredObject> objects = new ArrayList<>();
         for (ResourceKey key : byOwner.getOrDefault(ownerUid, Set.of())) {
@@ -47,6 +51,7 @@ final class Dependents {
                 objects.add(object);
             }
         }
+        objects.sort(Comparator.comparingLong(StoredObject::revision));
         return objects;
     }
 }

@@ -1,5 +1,9 @@
 package dev.troupe.service.endpoints;
 
+import dev.troupe.controller.Burst;
+import java.util.LinkedHashMap;
+import java.util.Collection;
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -42,8 +46,16 @@ import org.slf4j.LoggerFactory;
 public final class EndpointsController implements Reconciler<ResourceKey> {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointsController.class);
     private static final ResourceKey API = new ResourceKey(Resources.SERVICES, "default", "kubernetes");
-    private static final Set<String> OURS = Set.of(EndpointsPlan.MANAGER, EndpointsPlan.MIRRORER);
+    private static final Set<String> OURS = Set.of(EndpointObjects.MANAGER, EndpointObjects.MIRRORER);
     private static final String SKIP_LABEL = "endpointslice.kubernetes.io/skip-mirror";
+
+    /** Between the writes for a Service whose pods change in a burst. A node waits a second for a pod to leave its rules. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** Is added for each written slice, because the pods of a rolling update end in all slices at once. */
+    private static final Duration PAUSE_PER_SLICE = Duration.ofMillis(20);
+
+    private static final int MOST_SLICES_IN_PAUSE = 20;
     private static final List<FeedFilter> WATCHED = Stream.of(
                     Resources.SERVICES, Resources.PODS, Resources.NODES, Resources.ENDPOINTS, Resources.ENDPOINT_SLICES)
             .map(FeedFilter::of)
@@ -53,8 +65,27 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
     private final ObjectWriter endpoints;
     private final ObjectWriter slices;
     private final int apiPort;
-    private final Map<ResourceKey, Map<String, String>> selectors = new HashMap<>();
+    private final SelectedPods pods = new SelectedPods();
+
+    /** The Services with a selector, and that of the API. */
+    private final Map<ResourceKey, Managed> managed = new HashMap<>();
+
+    /** The slices of this controller, by their Service and their name. */
+    private final Map<ResourceKey, Map<String, StoredObject>> slicesByService = new HashMap<>();
+
     private boolean apiUnreachable;
+
+    /** What one reconciliation of a Service leaves for the next. */
+    private static final class Managed {
+        private final Burst burst;
+        private long serviceRevision;
+        private Map<String, EndpointsPlan.Compared> compared = Map.of();
+        private int writtenSlices;
+
+        Managed(Burst burst) {
+            this.burst = burst;
+        }
+    }
 
     /**
      * Runs once in a cluster.
@@ -82,19 +113,14 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         StoredObject object = change.object();
         switch (object.key().resource()) {
             case Resources.SERVICES -> serviceChanged(change, queue);
-            case Resources.PODS -> {
-                queueMatching(object, queue);
-                if (change.previous() != null) {
-                    queueMatching(change.previous(), queue);
-                }
-            }
+            case Resources.PODS -> podChanged(change, queue);
             case Resources.NODES -> {
                 if (object.header().labels().containsKey(NodeKeys.CONTROL_LABEL)) {
                     queue.accept(API);
                 }
                 StoredObject before = change.previous();
                 if (before != null && !Place.of(before).equals(Place.of(object))) {
-                    selectors.keySet().forEach(queue);
+                    managed.keySet().forEach(queue);
                 }
             }
             case Resources.ENDPOINTS ->
@@ -102,61 +128,83 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
                         Resources.SERVICES,
                         object.key().namespace(),
                         object.key().name()));
-            default ->
-                queueIfKnown(
-                        object.key().namespace(),
-                        object.header().labels().getOrDefault(EndpointsPlan.SERVICE_LABEL, ""),
-                        queue);
+            default -> {
+                StoredObject before = change.previous();
+                if (before != null
+                        && !before.header().labels().equals(object.header().labels())) {
+                    sliceChanged(before, false, queue);
+                }
+                sliceChanged(object, change.type() != Change.Type.DELETED, queue);
+            }
         }
     }
 
     private void serviceChanged(Change change, Consumer<ResourceKey> queue) {
         ResourceKey key = change.object().key();
+        pods.removeService(key);
         if (change.type() == Change.Type.DELETED) {
             queue.accept(key);
             return;
         }
         Map<String, String> selector = new HashMap<>();
-        JsonNode spec = change.object().tree().path("spec");
+        JsonNode spec = change.object().view().path("spec");
         if (!Json.text(spec, "type").equals("ExternalName")) {
             spec.path("selector")
                     .properties()
                     .forEach(label ->
                             selector.put(label.getKey(), label.getValue().asText()));
         }
-        boolean managed = !selector.isEmpty() || key.equals(API);
-        if (managed) {
-            selectors.put(key, selector);
+        if (!selector.isEmpty() && !key.equals(API)) {
+            pods.putService(key, Map.copyOf(selector));
+        }
+        if (!selector.isEmpty() || key.equals(API)) {
+            managed.computeIfAbsent(key, first -> new Managed(new Burst(parts.clock())));
             queue.accept(key);
         } else {
-            selectors.remove(key);
+            managed.remove(key);
             if (parts.feed().find(endpointsKey(key)).isPresent()) {
                 queue.accept(key);
             }
         }
     }
 
-    private void queueMatching(StoredObject pod, Consumer<ResourceKey> queue) {
-        selectors.forEach((service, selector) -> {
-            if (!service.equals(API) && service.namespace().equals(pod.key().namespace()) && matches(selector, pod)) {
-                queue.accept(service);
+    private void podChanged(Change change, Consumer<ResourceKey> queue) {
+        Consumer<ResourceKey> affected = service -> {
+            Managed state = managed.get(service);
+            if (state != null) {
+                state.burst.changed();
             }
-        });
+            queue.accept(service);
+        };
+        if (change.type() == Change.Type.DELETED) {
+            pods.removePod(change.object().key(), affected);
+        } else {
+            pods.putPod(change.object(), affected);
+        }
     }
 
-    private static boolean matches(Map<String, String> selector, StoredObject pod) {
-        return pod.header().labels().entrySet().containsAll(selector.entrySet());
-    }
-
-    /** @param name empty for a slice without a Service */
-    private void queueIfKnown(String namespace, String name, Consumer<ResourceKey> queue) {
+    private void sliceChanged(StoredObject slice, boolean exists, Consumer<ResourceKey> queue) {
+        Map<String, String> labels = slice.header().labels();
+        String name = labels.getOrDefault(EndpointObjects.SERVICE_LABEL, "");
         if (name.isEmpty()) {
             return;
         }
-        ResourceKey service = new ResourceKey(Resources.SERVICES, namespace, name);
-        if (selectors.containsKey(service)) {
+        ResourceKey service = new ResourceKey(Resources.SERVICES, slice.key().namespace(), name);
+        if (exists && OURS.contains(labels.getOrDefault(EndpointObjects.MANAGER_LABEL, ""))) {
+            slicesByService
+                    .computeIfAbsent(service, first -> new LinkedHashMap<>(2))
+                    .put(slice.key().name(), slice);
+        } else {
+            slicesByService.computeIfPresent(
+                    service, (same, all) -> all.remove(slice.key().name()) != null && all.isEmpty() ? null : all);
+        }
+        if (managed.containsKey(service)) {
             queue.accept(service);
         }
+    }
+
+    private Collection<StoredObject> slicesOf(ResourceKey service) {
+        return slicesByService.getOrDefault(service, Map.of()).values();
     }
 
     @Override
@@ -165,31 +213,48 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         if (service == null) {
             return clear(key);
         }
-        Map<String, String> selector = selectors.get(key);
-        if (selector == null) {
-            return mirror(key, service);
+        Managed state = managed.get(key);
+        JsonNode tree = service.view();
+        if (state == null) {
+            return mirror(key, tree);
         }
-        EndpointsPlan plan;
         if (key.equals(API)) {
-            plan = apiPlan(service.tree());
-        } else {
-            FeedFilter pods =
-                    FeedFilter.of(Resources.PODS).inNamespace(key.namespace()).matching(pod -> matches(selector, pod));
-            plan = EndpointsPlan.of(
-                    service.tree(),
-                    parts.feed().list(pods).objects().stream()
-                            .map(StoredObject::asPod)
-                            .toList());
-            TopologyHints.add(service.tree(), plan.slices(), this::zoneOf);
+            return reconcileApi(tree);
         }
-        return write(endpointsKey(key), plan.endpoints())
-                .thenCombine(writeSlices(key, plan.slices()), ReconcileResult::and);
+        if (!pods.hasService(key)) {
+            // It was deleted and created again, and the latter is still on its way.
+            return ReconcileResult.nothing();
+        }
+        EndpointsPlan plan = new EndpointsPlan(
+                new EndpointObjects(tree, tree),
+                Backends.ofPods(tree, pods.of(key), this::zoneOf),
+                slicesOf(key),
+                state.serviceRevision == service.revision() ? state.compared : Map.of());
+        List<ObjectNode> changed = plan.changedSlices();
+        state.serviceRevision = service.revision();
+        state.compared = plan.compared();
+        state.writtenSlices = changed.size();
+        return writeSlices(key, changed, plan.surplus())
+                .thenCombine(write(endpointsKey(key), plan.endpoints()), ReconcileResult::and);
     }
 
-    private EndpointsPlan apiPlan(JsonNode service) {
+    @Override
+    public Duration pause(ResourceKey key) {
+        Managed state = managed.get(key);
+        return state != null && state.burst.isOn()
+                ? PAUSE.plus(PAUSE_PER_SLICE.multipliedBy(Math.min(state.writtenSlices, MOST_SLICES_IN_PAUSE)))
+                : Duration.ZERO;
+    }
+
+    private CompletionStage<ReconcileResult> reconcileApi(JsonNode service) {
         List<String> addresses = controlNodes();
-        EndpointsPlan plan = EndpointsPlan.ofAddresses(service, addresses, apiPort);
-        boolean unreachable = !addresses.isEmpty() && !plan.endpoints().has("subsets");
+        EndpointsPlan plan = new EndpointsPlan(
+                new EndpointObjects(service, service),
+                Backends.ofAddresses(service, addresses, apiPort),
+                List.of(),
+                Map.of());
+        ObjectNode listed = plan.endpoints();
+        boolean unreachable = !addresses.isEmpty() && !listed.has("subsets");
         if (unreachable && !apiUnreachable) {
             LOG.warn(
                     "pods cannot reach the API through the Service kubernetes: its family is {}, and the control nodes"
@@ -198,7 +263,10 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
                     addresses);
         }
         apiUnreachable = unreachable;
-        return plan;
+        List<ObjectNode> all = plan.changedSlices();
+        // Clients expect this slice under its fixed name.
+        Json.child(all.getFirst(), "metadata").put("name", API.name());
+        return write(endpointsKey(API), listed).thenCombine(replaceSlices(API, all), ReconcileResult::and);
     }
 
     private String zoneOf(String node) {
@@ -210,41 +278,48 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
 
     /** The Service was deleted. Slices that mirror a user's Endpoints belong to these, and stay with them. */
     private CompletionStage<ReconcileResult> clear(ResourceKey key) {
-        if (selectors.remove(key) == null) {
-            return writeSlices(key, List.of());
+        if (managed.remove(key) == null) {
+            return replaceSlices(key, List.of());
         }
         return parts.feed().find(endpointsKey(key)).map(this::delete).orElseGet(ReconcileResult::nothing);
     }
 
     /** Mirrors Endpoints that a user has created in slices, unless their labels forbid it. */
-    private CompletionStage<ReconcileResult> mirror(ResourceKey key, StoredObject service) {
+    private CompletionStage<ReconcileResult> mirror(ResourceKey key, JsonNode service) {
         List<ObjectNode> slices = parts.feed()
                 .find(endpointsKey(key))
                 .filter(endpoints -> !"true".equals(endpoints.header().labels().get(SKIP_LABEL)))
-                .map(endpoints ->
-                        EndpointsPlan.mirror(service.tree(), endpoints.tree()).slices())
+                .map(StoredObject::view)
+                .map(endpoints -> new EndpointsPlan(
+                                new EndpointObjects(service, endpoints),
+                                Backends.ofEndpoints(service, endpoints),
+                                List.of(),
+                                Map.of())
+                        .changedSlices())
                 .orElse(List.of());
-        return writeSlices(key, slices);
+        return replaceSlices(key, slices);
     }
 
-    /** Writes these and deletes all others; a Service may just have got a selector, or lost it. */
-    private CompletionStage<ReconcileResult> writeSlices(ResourceKey key, List<ObjectNode> slices) {
-        List<CompletionStage<ReconcileResult>> writes = new ArrayList<>();
+    /** Writes these and deletes all others; a Service may just have lost its selector. */
+    private CompletionStage<ReconcileResult> replaceSlices(ResourceKey key, List<ObjectNode> all) {
         Set<String> names = new HashSet<>();
-        for (ObjectNode slice : slices) {
+        all.forEach(slice -> names.add(ObjectMetaView.of(slice).name()));
+        return writeSlices(
+                key,
+                all,
+                slicesOf(key).stream()
+                        .filter(slice -> !names.contains(slice.key().name()))
+                        .toList());
+    }
+
+    private CompletionStage<ReconcileResult> writeSlices(
+            ResourceKey key, List<ObjectNode> wanted, List<StoredObject> surplus) {
+        List<CompletionStage<ReconcileResult>> writes = new ArrayList<>();
+        for (ObjectNode slice : wanted) {
             String name = ObjectMetaView.of(slice).name();
-            names.add(name);
             writes.add(write(new ResourceKey(Resources.ENDPOINT_SLICES, key.namespace(), name), slice));
         }
-        FeedFilter ours = FeedFilter.of(Resources.ENDPOINT_SLICES)
-                .inNamespace(key.namespace())
-                .matching(slice -> key.name().equals(slice.header().labels().get(EndpointsPlan.SERVICE_LABEL))
-                        && OURS.contains(slice.header().labels().getOrDefault(EndpointsPlan.MANAGER_LABEL, "")));
-        for (StoredObject slice : parts.feed().list(ours).objects()) {
-            if (!names.contains(slice.key().name())) {
-                writes.add(delete(slice));
-            }
-        }
+        surplus.forEach(slice -> writes.add(delete(slice)));
         return ReconcileResult.all(writes);
     }
 
@@ -273,7 +348,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
 
     private CompletionStage<ReconcileResult> write(ResourceKey key, ObjectNode wanted) {
         StoredObject existing = parts.feed().find(key).orElse(null);
-        if (existing != null && says(existing.tree(), wanted)) {
+        if (existing != null && EndpointObjects.says(existing.view(), wanted)) {
             return ReconcileResult.nothing();
         }
         ObjectWriter writer = writer(key);
@@ -288,17 +363,5 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
     /** Kubernetes has a controller for each of the two kinds. */
     private ObjectWriter writer(ResourceKey key) {
         return key.resource().equals(Resources.ENDPOINTS) ? endpoints : slices;
-    }
-
-    /** Whether an object is as desired, except for metadata written by others. */
-    private static boolean says(JsonNode existing, JsonNode wanted) {
-        for (String field : List.of("addressType", "endpoints", "ports", "subsets")) {
-            if (!existing.path(field).equals(wanted.path(field))) {
-                return false;
-            }
-        }
-        return ObjectMetaView.of(existing)
-                .labels()
-                .equals(ObjectMetaView.of(wanted).labels());
     }
 }

@@ -1,317 +1,288 @@
 package dev.troupe.service.endpoints;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
-import dev.troupe.api.view.ContainerPortView;
-import dev.troupe.api.view.ContainerView;
-import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.api.view.PodView;
-import dev.troupe.service.plan.ClusterIps;
-import java.nio.charset.StandardCharsets;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.endpoints.Backends.Group;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.zip.CRC32;
+import java.util.Queue;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that list the pods behind a Service.
- *
- * @param endpoints the Endpoints object, with the addresses of the primary family
- * @param slices EndpointSlices, each of one family and at most 100 endpoints
+ * Distributes the backends of a Service over EndpointSlices, with few writes: each goes to every node. A backend stays in
+ * its slice, so that no node misses it between two writes. New ones fill the slices that change anyway, then the emptiest
+ * other one, then new slices.
  */
-record EndpointsPlan(ObjectNode endpoints, List<ObjectNode> slices) {
-    static final String SERVICE_LABEL = "kubernetes.io/service-name";
-    static final String MANAGER_LABEL = "endpointslice.kubernetes.io/managed-by";
-    static final String MANAGER = "endpointslice-controller.k8s.io";
-
-    /** The manager of slices that mirror a user's Endpoints. */
-    static final String MIRRORER = "endpointslicemirroring-controller.k8s.io";
-
-    static final String HEADLESS_LABEL = "service.kubernetes.io/headless";
-
+final class EndpointsPlan {
     private static final int SLICE = 100;
-    private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
-    private static final int SUFFIX_LENGTH = 5;
-    private static final int LONGEST_NAME = 57;
+
+    /** As in Kubernetes. Slices list all. */
+    private static final int MOST_IN_ENDPOINTS = 1000;
+
+    private static final Comparator<Backend> IN_ORDER = Comparator.comparing(Backend::id, Backend.ORDER);
+
+    private final EndpointObjects objects;
+    private final Backends backends;
+    private final Map<String, Compared> comparedBefore;
+    private final Set<String> names = new HashSet<>();
+    private final List<Slice> slices = new ArrayList<>();
+    private final List<StoredObject> surplus = new ArrayList<>();
+
+    /** A slice of this revision has this content. That saves parsing it again, while its Service is the same. */
+    record Compared(long revision, Group content) {}
+
+    private static final class Slice {
+        private final String name;
+        private final IpFamily family;
+        private final @Nullable StoredObject stored;
+        private Group content = new Group(Json.array(), new ArrayList<>());
+        private boolean changed = true;
+
+        Slice(String name, IpFamily family, @Nullable StoredObject stored) {
+            this.name = name;
+            this.family = family;
+            this.stored = stored;
+        }
+
+        int size() {
+            return content.members().size();
+        }
+    }
+
+    /** A group, with the backends that have no slice yet. */
+    private record Pool(Group group, Map<Backend.Id, Backend> unplaced, List<Slice> slices) {}
 
     /**
-     * A pod, or another server, behind a Service.
-     *
-     * @param more its other fields: hostname, nodeName, targetRef
+     * @param existing the Service's slices, in an order that stays
+     * @param comparedBefore the {@link #compared} of an earlier plan for this revision of the Service, or nothing
      */
-    private record Backend(
-            IpAddress address, boolean ready, boolean serving, boolean terminating, ArrayNode ports, ObjectNode more) {
-        String id() {
-            return address + more.at("/targetRef/uid").asText();
-        }
-    }
-
-    /**
-     * For a Service with a selector.
-     *
-     * @param pods those that its selector matches
-     */
-    static EndpointsPlan of(JsonNode service, List<PodView> pods) {
-        boolean evenUnready = service.at("/spec/publishNotReadyAddresses").asBoolean();
-        List<Backend> backends = new ArrayList<>();
-        for (PodView pod : pods) {
-            if (pod.status().isFinished()) {
-                continue;
-            }
-            boolean serving = evenUnready || pod.status().isReady();
-            boolean terminating = pod.metadata().isTerminating();
-            boolean ready = serving && (evenUnready || !terminating);
-            List<String> addresses = pod.status().podIPs();
-            for (String text : addresses.isEmpty() ? List.of(pod.status().podIP()) : addresses) {
-                IpAddress.read(text)
-                        .ifPresent(address -> backends.add(new Backend(
-                                address, ready, serving, terminating, ports(service, pod), describe(service, pod))));
+    EndpointsPlan(
+            EndpointObjects objects,
+            Backends backends,
+            Collection<StoredObject> existing,
+            Map<String, Compared> comparedBefore) {
+        this.objects = objects;
+        this.backends = backends;
+        this.comparedBefore = comparedBefore;
+        Map<String, List<StoredObject>> byFamily = new HashMap<>();
+        for (StoredObject slice : existing) {
+            names.add(slice.key().name());
+            // The garbage collector deletes the slices of another owner.
+            if (slice.header().owners().stream().allMatch(owner -> owner.uid().equals(objects.ownerUid()))) {
+                byFamily.computeIfAbsent(addressType(slice), first -> new ArrayList<>())
+                        .add(slice);
+            } else {
+                surplus.add(slice);
             }
         }
-        return of(service, ClusterIps.families(service), backends, service, MANAGER);
+        for (IpFamily family : backends.families()) {
+            distribute(family, byFamily.getOrDefault(family.apiName(), List.of()));
+            byFamily.remove(family.apiName());
+        }
+        byFamily.values().forEach(surplus::addAll);
     }
 
-    /**
-     * For a Service whose Endpoints belong to a user: slices with the same content.
-     *
-     * @param endpoints that object; the slices are deleted with it
-     */
-    static EndpointsPlan mirror(JsonNode service, JsonNode endpoints) {
-        List<Backend> backends = new ArrayList<>();
-        for (JsonNode subset : endpoints.path("subsets")) {
-            ArrayNode ports = Json.array();
-            for (JsonNode port : subset.path("ports")) {
-                ports.add(port(port, port.path("port").asInt()));
-            }
-            for (String list : List.of("addresses", "notReadyAddresses")) {
-                boolean ready = list.equals("addresses");
-                for (JsonNode address : subset.path(list)) {
-                    IpAddress ip = IpAddress.read(Json.text(address, "ip")).orElse(null);
-                    if (ip == null) {
-                        continue;
-                    }
-                    ObjectNode more = Json.object();
-                    for (String field : List.of("hostname", "nodeName", "targetRef")) {
-                        if (address.has(field)) {
-                            more.set(field, address.get(field));
-                        }
-                    }
-                    backends.add(new Backend(ip, ready, ready, false, ports, more));
-                }
+    private void distribute(IpFamily family, List<StoredObject> existing) {
+        Map<JsonNode, Pool> byPorts = new HashMap<>();
+        List<Pool> pools = new ArrayList<>();
+        for (Group group : backends.of(family)) {
+            Pool pool = new Pool(group, HashMap.newHashMap(group.members().size()), new ArrayList<>());
+            group.members().forEach(backend -> pool.unplaced().putIfAbsent(backend.id(), backend));
+            byPorts.put(group.ports(), pool);
+            pools.add(pool);
+        }
+        Queue<StoredObject> emptied = new ArrayDeque<>();
+        for (StoredObject stored : existing) {
+            Pool pool = byPorts.get(ports(stored));
+            if (pool == null || !keep(stored, family, pool)) {
+                emptied.add(stored);
             }
         }
-        List<IpFamily> families = backends.isEmpty()
-                ? ClusterIps.families(service).subList(0, 1)
-                : backends.stream()
-                        .map(backend -> IpFamily.of(backend.address()))
-                        .distinct()
-                        .toList();
-        return of(service, families, backends, endpoints, MIRRORER);
+        for (Pool pool : pools) {
+            place(pool, family, emptied);
+            slices.addAll(pool.slices());
+        }
+        if (pools.isEmpty()) {
+            Slice empty = another(family, emptied);
+            compare(empty);
+            slices.add(empty);
+        }
+        surplus.addAll(emptied);
     }
 
-    /** For the API's own Service: the addresses of control nodes. */
-    static EndpointsPlan ofAddresses(JsonNode service, List<String> addresses, int targetPort) {
-        ArrayNode ports = Json.array();
-        ports.addObject().put("name", "https").put("port", targetPort).put("protocol", "TCP");
-        List<Backend> backends = addresses.stream()
-                .map(IpAddress::read)
-                .flatMap(Optional::stream)
-                .map(address -> new Backend(address, true, true, false, ports, Json.object()))
-                .toList();
-        EndpointsPlan plan = of(service, ClusterIps.families(service), backends, service, MANAGER);
-        // Clients expect this slice under its fixed name.
-        Json.child(plan.slices().getFirst(), "metadata")
-                .put("name", ObjectMetaView.of(service).name());
-        return plan;
-    }
-
-    /** @param families each gets at least one slice; backends of another family are left out */
-    private static EndpointsPlan of(
-            JsonNode service, List<IpFamily> families, List<Backend> backends, JsonNode owner, String manager) {
-        List<ObjectNode> slices = new ArrayList<>();
-        for (IpFamily family : families) {
-            int index = 0;
-            for (List<Backend> group : groups(backends, family)) {
-                for (int from = 0; from < group.size(); from += SLICE) {
-                    int to = Math.min(from + SLICE, group.size());
-                    slices.add(slice(service, owner, manager, family, index++, group.subList(from, to)));
-                }
-            }
-            if (index == 0) {
-                slices.add(slice(service, owner, manager, family, 0, List.of()));
+    /** Leaves a slice the backends that it has. Returns whether there are any. */
+    private boolean keep(StoredObject stored, IpFamily family, Pool pool) {
+        List<Backend> members = new ArrayList<>();
+        for (Backend.Id id : ids(stored)) {
+            Backend backend = members.size() < SLICE ? pool.unplaced().remove(id) : null;
+            if (backend != null) {
+                members.add(backend);
             }
         }
-        ObjectNode endpoints = object(service, "v1", "Endpoints");
-        ObjectNode metadata = Json.child(endpoints, "metadata");
-        metadata.put("name", ObjectMetaView.of(service).name());
-        copyLabels(service, metadata);
-        Json.child(metadata, "labels").put("endpoints.kubernetes.io/managed-by", "endpoint-controller");
-        ArrayNode subsets = Json.array();
-        groups(backends, families.getFirst()).forEach(group -> subset(service, group, subsets));
-        if (!subsets.isEmpty()) {
-            endpoints.set("subsets", subsets);
+        if (members.isEmpty()) {
+            return false;
         }
-        return new EndpointsPlan(endpoints, slices);
+        Slice slice = new Slice(stored.key().name(), family, stored);
+        slice.content = new Group(pool.group().ports(), members);
+        compare(slice);
+        pool.slices().add(slice);
+        return true;
     }
 
-    /** The backends of a family, grouped by their ports. */
-    private static Collection<List<Backend>> groups(List<Backend> backends, IpFamily family) {
-        return backends.stream()
-                .filter(backend -> IpFamily.of(backend.address()) == family)
-                .map(backend -> Map.entry(backend.id(), backend))
-                .sorted(Map.Entry.comparingByKey())
-                .map(Map.Entry::getValue)
-                .collect(
-                        Collectors.groupingBy(backend -> backend.ports().toString(), TreeMap::new, Collectors.toList()))
-                .values();
-    }
-
-    private static ObjectNode object(JsonNode service, String version, String kind) {
-        ObjectNode object = Json.object().put("apiVersion", version).put("kind", kind);
-        object.putObject("metadata").put("namespace", ObjectMetaView.of(service).namespace());
-        return object;
-    }
-
-    private static void copyLabels(JsonNode service, ObjectNode metadata) {
-        ObjectNode labels = ObjectMetaView.of(service).copyLabels();
-        metadata.set("labels", labels);
-        if (Json.text(service.path("spec"), "clusterIP").equals("None")) {
-            labels.put(HEADLESS_LABEL, "");
-        }
-    }
-
-    private static ObjectNode slice(
-            JsonNode service, JsonNode owner, String manager, IpFamily family, int index, List<Backend> backends) {
-        ObjectNode slice = object(service, "discovery.k8s.io/v1", "EndpointSlice");
-        String name = ObjectMetaView.of(service).name();
-        String uid = ObjectMetaView.of(owner).uid();
-        ObjectNode metadata = Json.child(slice, "metadata");
-        metadata.put(
-                "name",
-                (name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name) + "-"
-                        + suffix(uid + "/" + (family == IpFamily.V4 ? "" : family.apiName()) + index));
-        copyLabels(owner, metadata);
-        Json.child(metadata, "labels").put(MANAGER_LABEL, manager).put(SERVICE_LABEL, name);
-        metadata.putArray("ownerReferences")
-                .addObject()
-                .put("apiVersion", "v1")
-                .put("blockOwnerDeletion", true)
-                .put("controller", true)
-                .put("kind", owner.equals(service) ? "Service" : "Endpoints")
-                .put("name", name)
-                .put("uid", uid);
-        slice.put("addressType", family.apiName());
-        ArrayNode endpoints = slice.putArray("endpoints");
-        for (Backend backend : backends) {
-            ObjectNode endpoint = endpoints.addObject();
-            endpoint.putArray("addresses").add(backend.address().toString());
-            endpoint.putObject("conditions")
-                    .put("ready", backend.ready())
-                    .put("serving", backend.serving())
-                    .put("terminating", backend.terminating());
-            endpoint.setAll(backend.more());
-        }
-        slice.set(
-                "ports", backends.isEmpty() ? Json.array() : backends.getFirst().ports());
-        return slice;
-    }
-
-    private static void subset(JsonNode service, List<Backend> group, ArrayNode subsets) {
-        boolean evenUnready = service.at("/spec/publishNotReadyAddresses").asBoolean();
-        ArrayNode ready = Json.array();
-        ArrayNode unready = Json.array();
-        for (Backend backend : group) {
-            if (!backend.terminating() || evenUnready) {
-                ObjectNode address = (backend.ready() ? ready : unready)
-                        .addObject()
-                        .put("ip", backend.address().toString());
-                address.setAll(backend.more());
-            }
-        }
-        if (ready.isEmpty() && unready.isEmpty()) {
+    private void compare(Slice slice) {
+        StoredObject stored = slice.stored;
+        if (stored == null) {
             return;
         }
-        ObjectNode subset = subsets.addObject();
-        if (!ready.isEmpty()) {
-            subset.set("addresses", ready);
-        }
-        if (!unready.isEmpty()) {
-            subset.set("notReadyAddresses", unready);
-        }
-        if (!group.getFirst().ports().isEmpty()) {
-            subset.set("ports", group.getFirst().ports());
+        Group known = known(stored);
+        slice.changed = known != null
+                ? !known.equals(slice.content)
+                : !EndpointObjects.says(stored.view(), objects.slice(slice.name, slice.family, slice.content));
+    }
+
+    private void place(Pool pool, IpFamily family, Queue<StoredObject> emptied) {
+        Queue<Backend> waiting =
+                new ArrayDeque<>(pool.unplaced().values().stream().sorted(IN_ORDER).toList());
+        pool.slices().stream().filter(slice -> slice.changed).forEach(slice -> fill(slice, waiting));
+        pool.slices().stream().min(Comparator.comparingInt(Slice::size)).ifPresent(slice -> fill(slice, waiting));
+        while (!waiting.isEmpty()) {
+            Slice slice = another(family, emptied);
+            slice.content = new Group(pool.group().ports(), new ArrayList<>());
+            fill(slice, waiting);
+            pool.slices().add(slice);
         }
     }
 
-    private static ObjectNode describe(JsonNode service, PodView pod) {
-        ObjectNode more = Json.object();
-        String hostname = pod.spec().hostname();
-        String domain = pod.spec().subdomain();
-        if (!hostname.isEmpty() && domain.equals(ObjectMetaView.of(service).name())) {
-            more.put("hostname", hostname);
+    private static void fill(Slice slice, Queue<Backend> waiting) {
+        int before = slice.size();
+        while (slice.size() < SLICE && !waiting.isEmpty()) {
+            slice.content.members().add(waiting.remove());
         }
-        more.put("nodeName", pod.spec().nodeName());
-        more.putObject("targetRef")
-                .put("kind", "Pod")
-                .put("name", pod.metadata().name())
-                .put("namespace", pod.metadata().namespace())
-                .put("uid", pod.metadata().uid());
-        return more;
+        if (slice.size() > before) {
+            slice.content.members().sort(IN_ORDER);
+            slice.changed = true;
+        }
     }
 
-    /** The ports of this pod; pods with other numbers for the same names are a separate group. */
-    private static ArrayNode ports(JsonNode service, PodView pod) {
-        ArrayNode ports = Json.array();
-        for (JsonNode port : service.at("/spec/ports")) {
-            JsonNode target = port.path("targetPort");
-            int number = target.isTextual() ? named(pod, target.asText(), Json.text(port, "protocol")) : target.asInt();
-            if (number > 0) {
-                ports.add(port(port, number));
+    /** An emptied slice is used again: one write then replaces a Service's old endpoints with its new ones. */
+    private Slice another(IpFamily family, Queue<StoredObject> emptied) {
+        StoredObject stored = emptied.poll();
+        if (stored != null) {
+            return new Slice(stored.key().name(), family, stored);
+        }
+        int index = 0;
+        while (!names.add(objects.sliceName(family, index))) {
+            index++;
+        }
+        return new Slice(objects.sliceName(family, index), family, null);
+    }
+
+    private @Nullable Group known(StoredObject slice) {
+        Compared before = comparedBefore.get(slice.key().name());
+        return before != null && before.revision() == slice.revision() ? before.content() : null;
+    }
+
+    private String addressType(StoredObject slice) {
+        Group known = known(slice);
+        return known == null || known.members().isEmpty()
+                ? Json.text(slice.view(), "addressType")
+                : IpFamily.of(known.members().getFirst().id().address()).apiName();
+    }
+
+    private JsonNode ports(StoredObject slice) {
+        Group known = known(slice);
+        JsonNode ports = known != null ? known.ports() : slice.view().path("ports");
+        return ports.isEmpty() ? Json.array() : ports;
+    }
+
+    private List<Backend.Id> ids(StoredObject slice) {
+        Group known = known(slice);
+        if (known != null) {
+            return known.members().stream().map(Backend::id).toList();
+        }
+        List<Backend.Id> ids = new ArrayList<>();
+        for (JsonNode endpoint : slice.view().path("endpoints")) {
+            String uid = endpoint.path("targetRef").path("uid").asText();
+            IpAddress.read(endpoint.path("addresses").path(0).asText())
+                    .ifPresent(address -> ids.add(new Backend.Id(address, uid)));
+        }
+        return ids;
+    }
+
+    /** The slices to create or to update. */
+    List<ObjectNode> changedSlices() {
+        return slices.stream()
+                .filter(slice -> slice.changed)
+                .map(slice -> objects.slice(slice.name, slice.family, slice.content))
+                .toList();
+    }
+
+    /** The slices to delete. */
+    List<StoredObject> surplus() {
+        return surplus;
+    }
+
+    /** What the next plan need not find out again. Nothing for a small Service, because there are many. */
+    Map<String, Compared> compared() {
+        Map<String, Compared> compared = new HashMap<>();
+        for (Slice slice : slices) {
+            if (slices.size() > 2 && !slice.changed && slice.stored != null) {
+                compared.put(slice.name, new Compared(slice.stored.revision(), slice.content));
             }
         }
-        return ports;
+        return compared;
     }
 
-    private static ObjectNode port(JsonNode like, int number) {
-        ObjectNode port = Json.object()
-                .put("name", Json.text(like, "name"))
-                .put("port", number)
-                .put("protocol", Json.text(like, "protocol"));
-        if (like.has("appProtocol")) {
-            port.set("appProtocol", like.get("appProtocol"));
-        }
-        return port;
-    }
-
-    private static int named(PodView pod, String name, String protocol) {
-        for (ContainerView container : pod.spec().allContainers()) {
-            for (ContainerPortView port : container.ports()) {
-                if (port.name().equals(name) && port.protocol().equals(protocol)) {
-                    return port.containerPort();
+    /**
+     * The Endpoints object, with the addresses of the primary family. Of too many, each group keeps its share: ready ones
+     * first, and those of the first slices, so that more pods change nothing.
+     */
+    ObjectNode endpoints() {
+        boolean evenUnready = objects.publishesUnready();
+        Map<JsonNode, List<Backend>> listed = new HashMap<>();
+        IpFamily primary = backends.families().getFirst();
+        for (Slice slice : slices) {
+            List<Backend> group = listed.computeIfAbsent(slice.content.ports(), first -> new ArrayList<>());
+            for (Backend backend : slice.content.members()) {
+                if (slice.family == primary && (evenUnready || !backend.terminating())) {
+                    group.add(backend);
                 }
             }
         }
-        return 0;
+        long total = listed.values().stream().mapToInt(List::size).sum();
+        List<Group> groups = new ArrayList<>();
+        long room = MOST_IN_ENDPOINTS;
+        long left = total;
+        for (Group group : backends.of(primary)) {
+            List<Backend> members = listed.getOrDefault(group.ports(), List.of());
+            long share = left <= room ? members.size() : Math.ceilDiv(members.size() * room, left);
+            left -= members.size();
+            room -= share;
+            if (share > 0) {
+                groups.add(new Group(group.ports(), first(share, members)));
+            }
+        }
+        return objects.endpoints(groups, total > MOST_IN_ENDPOINTS);
     }
 
-    /** Derived from the Service's uid, so that another controller finds the same names. */
-    private static String suffix(String text) {
-        CRC32 hash = new CRC32();
-        hash.update(text.getBytes(StandardCharsets.UTF_8));
-        long value = hash.getValue();
-        StringBuilder suffix = new StringBuilder();
-        for (int i = 0; i < SUFFIX_LENGTH; i++) {
-            suffix.append(LETTERS.charAt((int) (value % LETTERS.length())));
-            value /= LETTERS.length();
-        }
-        return suffix.toString();
+    private static List<Backend> first(long count, List<Backend> members) {
+        return Stream.concat(
+                        members.stream().filter(Backend::ready),
+                        members.stream().filter(backend -> !backend.ready()))
+                .limit(count)
+                .sorted(IN_ORDER)
+                .toList();
     }
 }

@@ -89,6 +89,51 @@ final class EndpointsControllerTest {
         assertThat(slices().getFirst().tree().at("/endpoints/0/zone").asText()).isEqualTo("east");
     }
 
+    @Test
+    void endpointsFollowTheLabelsOfPodsAndTheSelector() {
+        create("""
+                {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "shop", "name": "web"},
+                 "spec": {"selector": {"app": "web", "track": "a"}, "ports": [{"port": 80, "targetPort": 80}]}}""");
+        String pod = """
+                {"apiVersion": "v1", "kind": "Pod", "spec": {"nodeName": "one"}, "status": {"podIP": "%s"},
+                 "metadata": {"namespace": "%s", "name": "%s", "labels": {"app": "web", "track": "%s"}}}""";
+        create(pod.formatted("10.17.1.1", "shop", "first", "a"));
+        create(pod.formatted("10.17.1.2", "shop", "second", "b"));
+        create(pod.formatted("10.17.1.3", "other", "third", "a"));
+        keep();
+        awaitAddresses("10.17.1.1");
+
+        cluster.edit(
+                new ResourceKey("services", "shop", "web"),
+                service -> service.withObject("/spec/selector").put("track", "b"));
+        awaitAddresses("10.17.1.2");
+
+        cluster.edit(
+                new ResourceKey("pods", "shop", "first"),
+                first -> first.withObject("/metadata/labels").put("track", "b"));
+        awaitAddresses("10.17.1.1", "10.17.1.2");
+
+        cluster.edit(
+                new ResourceKey("pods", "shop", "second"),
+                second -> second.withObject("/metadata/labels").remove("app"));
+        awaitAddresses("10.17.1.1");
+
+        cluster.remove(slices().getFirst().key());
+        awaitAddresses("10.17.1.1");
+
+        cluster.remove(new ResourceKey("pods", "shop", "first"));
+        awaitAddresses();
+    }
+
+    private void awaitAddresses(String... addresses) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(slices())
+                        .singleElement()
+                        .satisfies(slice -> assertThat(slice.view().findValues("addresses"))
+                                .map(list -> list.path(0).asText())
+                                .containsExactly(addresses)));
+    }
+
     private void awaitHints(String hints) {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(slices())
@@ -113,6 +158,8 @@ final class EndpointsControllerTest {
         create(node.formatted("two", "192.0.2.2", "True", ""));
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(apiAddresses()).containsExactly("192.0.2.2"));
+        assertThat(slices()).map(slice -> slice.key().name()).containsExactly("kubernetes");
+        assertThat(slices().getFirst().view().at("/ports/0/port").asInt()).isEqualTo(6443);
     }
 
     private List<String> apiAddresses() {

@@ -1,5 +1,6 @@
 package dev.troupe.service.endpoints;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,8 +31,20 @@ class EndpointsPlanTest {
                 """.formatted(name, address, ready ? "True" : "False", port));
     }
 
-    private static EndpointsPlan plan(JsonNode service, List<ObjectNode> pods) {
-        return EndpointsPlan.of(service, pods.stream().map(PodView::of).toList());
+    private record Planned(ObjectNode endpoints, List<ObjectNode> slices) {}
+
+    private static Planned plan(JsonNode service, List<ObjectNode> pods) {
+        List<PodEndpoint> read = pods.stream().map(PodView::of).map(PodEndpoint::of).toList();
+        return plan(service, service, Backends.ofPods(service, read, node -> ""));
+    }
+
+    private static Planned mirror(JsonNode service, JsonNode endpoints) {
+        return plan(service, endpoints, Backends.ofEndpoints(service, endpoints));
+    }
+
+    private static Planned plan(JsonNode service, JsonNode owner, Backends backends) {
+        EndpointsPlan plan = new EndpointsPlan(new EndpointObjects(service, owner), backends, List.of(), Map.of());
+        return new Planned(plan.endpoints(), plan.changedSlices());
     }
 
     private static ObjectNode ending(ObjectNode pod) {
@@ -41,7 +54,7 @@ class EndpointsPlanTest {
 
     @Test
     void tellsWhoIsReadyAndWhoIsNot() {
-        EndpointsPlan plan = plan(
+        Planned plan = plan(
                 service(""),
                 List.of(
                         pod("a", "10.17.1.2", true, 8080),
@@ -65,7 +78,7 @@ class EndpointsPlanTest {
 
     @Test
     void publishesUnreadyPodsWhenAsked() {
-        EndpointsPlan plan = plan(
+        Planned plan = plan(
                 service("\"publishNotReadyAddresses\": true,"),
                 List.of(pod("b", "10.17.1.3", false, 8080), ending(pod("c", "10.17.1.4", false, 8080))));
         assertThat(plan.endpoints().at("/subsets/0/addresses").findValuesAsText("ip"))
@@ -76,7 +89,7 @@ class EndpointsPlanTest {
 
     @Test
     void podsThatNameAPortDifferentlyAreASliceOfTheirOwn() {
-        EndpointsPlan plan =
+        Planned plan =
                 plan(service(""), List.of(pod("a", "10.17.1.2", true, 8080), pod("b", "10.17.1.3", true, 9090)));
         assertThat(plan.slices()).hasSize(2);
         assertThat(plan.endpoints().path("subsets")).hasSize(2);
@@ -88,7 +101,7 @@ class EndpointsPlanTest {
         for (int i = 0; i < 250; i++) {
             pods.add(pod("p" + i, "10.17.1." + i % 256, true, 8080));
         }
-        EndpointsPlan plan = plan(service(""), pods);
+        Planned plan = plan(service(""), pods);
         Set<String> names = new TreeSet<>();
         plan.slices().forEach(slice -> names.add(slice.at("/metadata/name").asText()));
         assertThat(names).hasSize(3).allMatch(name -> name.matches("web-[a-z0-9]{5}"));
@@ -107,7 +120,7 @@ class EndpointsPlanTest {
         List<ObjectNode> pods = List.of(both, pod("older", "10.17.1.3", true, 8080));
         JsonNode dual = service("\"ipFamilies\": [\"IPv6\", \"IPv4\"],");
 
-        EndpointsPlan plan = plan(dual, pods);
+        Planned plan = plan(dual, pods);
 
         assertThat(addresses(plan)).containsExactly("IPv6 [[\"fd17::2\"]]", "IPv4 [[\"10.17.1.2\"], [\"10.17.1.3\"]]");
         assertThat(plan.endpoints().findValuesAsText("ip")).containsExactly("fd17::2");
@@ -124,14 +137,14 @@ class EndpointsPlanTest {
     void mirroredAddressesAndThoseOfTheApiAreSortedByFamily() {
         JsonNode endpoints = Json.read("""
                 {"subsets": [{"addresses": [{"ip": "192.0.2.1"}, {"ip": "2001:DB8::1"}], "ports": [{"port": 80}]}]}""");
-        assertThat(addresses(EndpointsPlan.mirror(service(""), endpoints)))
+        assertThat(addresses(mirror(service(""), endpoints)))
                 .containsExactly("IPv4 [[\"192.0.2.1\"]]", "IPv6 [[\"2001:db8::1\"]]");
         JsonNode api = service("\"ipFamilies\": [\"IPv6\"],");
-        assertThat(addresses(EndpointsPlan.ofAddresses(api, List.of("192.0.2.1", "2001:db8::1"), 6443)))
+        assertThat(addresses(plan(api, api, Backends.ofAddresses(api, List.of("192.0.2.1", "2001:db8::1"), 6443))))
                 .containsExactly("IPv6 [[\"2001:db8::1\"]]");
     }
 
-    private static List<String> addresses(EndpointsPlan plan) {
+    private static List<String> addresses(Planned plan) {
         return plan.slices().stream()
                 .map(slice -> Json.text(slice, "addressType") + " " + slice.findValues("addresses"))
                 .toList();
@@ -139,7 +152,7 @@ class EndpointsPlanTest {
 
     @Test
     void aServiceWithoutPodsHasAnEmptySlice() {
-        EndpointsPlan plan = plan(service(""), List.of());
+        Planned plan = plan(service(""), List.of());
         assertThat(plan.slices()).hasSize(1);
         assertThat(plan.slices().getFirst().path("endpoints")).isEmpty();
         assertThat(plan.endpoints().has("subsets")).isFalse();
@@ -154,7 +167,7 @@ class EndpointsPlanTest {
                               "ports": [{"name": "http", "port": 8080, "protocol": "TCP", "appProtocol": "http"}]},
                              {"addresses": [{"ip": "192.0.2.9"}], "ports": [{"port": 9090, "protocol": "TCP"}]}]}
                 """);
-        List<ObjectNode> slices = EndpointsPlan.mirror(service(""), endpoints).slices();
+        List<ObjectNode> slices = mirror(service(""), endpoints).slices();
         assertThat(slices).hasSize(2);
         assertThat(slices.toString())
                 .contains("192.0.2.7", "192.0.2.8", "192.0.2.9", "\"nodeName\":\"node-2\"", "9090")
@@ -167,20 +180,28 @@ class EndpointsPlanTest {
     }
 
     @Test
-    void theSliceOfTheApiIsNamedAsItsService() {
-        List<ObjectNode> slices = EndpointsPlan.ofAddresses(service(""), List.of("192.0.2.7", "192.0.2.8"), 6443)
-                .slices();
-        assertThat(slices).hasSize(1);
-        assertThat(slices.getFirst().at("/metadata/name").asText()).isEqualTo("web");
-        assertThat(slices.getFirst().at("/endpoints")).hasSize(2);
-        assertThat(slices.getFirst().at("/ports/0/port").asInt()).isEqualTo(6443);
+    void endpointsListAThousandAddressesWithReadyOnesFirst() {
+        List<ObjectNode> pods = new ArrayList<>();
+        for (int i = 0; i < 1200; i++) {
+            pods.add(pod("p" + i, "10.17." + i / 256 + "." + i % 256, i >= 300, i % 4 == 0 ? 9090 : 8080));
+        }
+
+        Planned plan = plan(service(""), pods);
+
+        assertThat(plan.endpoints().findValues("addresses")).map(JsonNode::size).containsExactly(675, 225);
+        assertThat(plan.endpoints().findValues("notReadyAddresses")).map(JsonNode::size).containsExactly(75, 25);
+        assertThat(plan.endpoints().at("/metadata/annotations"))
+                .hasToString("{\"endpoints.kubernetes.io/over-capacity\":\"truncated\"}");
+        assertThat(plan.slices()).hasSize(12);
+        assertThat(plan(service(""), pods.subList(0, 1000)).endpoints().path("metadata").has("annotations"))
+                .isFalse();
     }
 
     @Test
     void portsTellWhatIsSpokenThere() {
         ObjectNode service = (ObjectNode) service("");
         ((ObjectNode) service.at("/spec/ports/0")).put("appProtocol", "kubernetes.io/h2c");
-        EndpointsPlan plan = plan(service, List.of(pod("a", "10.17.1.2", true, 8080)));
+        Planned plan = plan(service, List.of(pod("a", "10.17.1.2", true, 8080)));
         assertThat(plan.slices().getFirst().at("/ports/0/appProtocol").asText()).isEqualTo("kubernetes.io/h2c");
         assertThat(plan.endpoints().at("/subsets/0/ports/0/appProtocol").asText())
                 .isEqualTo("kubernetes.io/h2c");
