@@ -1,5 +1,6 @@
 package dev.troupe.resource.event;
 
+import java.time.Duration;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -22,26 +23,40 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records events as objects. If the same event about the same object occurs again within an hour, its count is
- * increased. Events that cannot be written are dropped, as in Kubernetes.
+ * increased. An object gets 25 different events with the same reason at once, and then one in 10 seconds. Further ones,
+ * and events that cannot be written are dropped, as in Kubernetes.
  */
 public final class ObjectEventRecorder implements EventRecorder {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(ObjectEventRecorder.class), "event-recorder");
     private static final UserInfo CALLER = UserInfo.controller("event-recorder");
     private static final int REMEMBERED = 4096;
+    private static final int AT_ONCE = 25;
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final ObjectClient objects;
     private final InstantSource clock;
     private final String host;
     private final AtomicLong lastNanos = new AtomicLong();
-    private final Map<Sameness, Occurrence> recent = new LinkedHashMap<>(64, 0.75f, true) {
+    private final Map<Sameness, Occurrence> recent = new Recent<>();
+
+    /** Each new event moves the time of its series on by an interval, and the clock catches up. Locked with the above. */
+    private final Map<Series, Instant> busyUntil = new Recent<>();
+
+    private static final class Recent<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
 
+        Recent() {
+            super(64, 0.75f, true);
+        }
+
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Sameness, Occurrence> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
             return size() > REMEMBERED;
         }
-    };
+    }
+
+    private record Series(String uid, String fieldPath, String reason) {}
 
     /** The fields in which repeated events are equal. */
     private record Sameness(
@@ -74,6 +89,8 @@ public final class ObjectEventRecorder implements EventRecorder {
                         PatchType.MERGE,
                         Json.write(EventObjects.again(next.count(), text, now)),
                         options(now));
+            } else if (!admit(new Series(same.uid(), fieldPath, reason), now)) {
+                return;
             } else {
                 String name = regarding.key().name() + '.' + Long.toHexString(uniqueNanos(now));
                 ResourceKey key = new ResourceKey(Resources.EVENTS, EventObjects.namespaceFor(regarding), name);
@@ -89,6 +106,16 @@ public final class ObjectEventRecorder implements EventRecorder {
             forget(same);
             return null;
         });
+    }
+
+    private boolean admit(Series series, Instant now) {
+        Instant busy = busyUntil.getOrDefault(series, now);
+        Instant next = (busy.isAfter(now) ? busy : now).plus(INTERVAL);
+        if (next.isAfter(now.plus(INTERVAL.multipliedBy(AT_ONCE)))) {
+            return false;
+        }
+        busyUntil.put(series, next);
+        return true;
     }
 
     private void forget(Sameness same) {

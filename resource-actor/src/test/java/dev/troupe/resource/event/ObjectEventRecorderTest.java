@@ -71,6 +71,23 @@ class ObjectEventRecorderTest {
     }
 
     @Test
+    void limitsTheEventsOfOneObjectWithOneReason() {
+        for (int i = 0; i < 100; i++) {
+            record(pod, "attempt " + i);
+        }
+        assertThat(events()).hasSize(25);
+
+        recorder.record(pod, "spec.containers{main}", "Normal", "Started", "runs", "kubelet");
+        record(cluster.create(Builders.pod("shop", "other")), "waits");
+        assertThat(events()).hasSize(27);
+
+        clock.advance(Duration.ofSeconds(10));
+        record(pod, "later");
+        record(pod, "too soon");
+        assertThat(events()).hasSize(28);
+    }
+
+    @Test
     void beginsAnewWhenTheFirstHasExpired() {
         record(pod, "waits");
         clock.advance(EventExpiry.TIME_TO_LIVE);
