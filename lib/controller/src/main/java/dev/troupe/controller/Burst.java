@@ -26,7 +26,9 @@ public final class Burst {
     public void changed() {
         long now = clock.millis();
         busyUntilMillis = Math.clamp(
-                busyUntilMillis + MILLIS_PER_CHANGE, now + MILLIS_PER_CHANGE, now + THRESHOLD_MILLIS + AFTERMATH_MILLIS);
+                busyUntilMillis + MILLIS_PER_CHANGE,
+                now + MILLIS_PER_CHANGE,
+                now + THRESHOLD_MILLIS + AFTERMATH_MILLIS);
     }
 
     public boolean isOn() {

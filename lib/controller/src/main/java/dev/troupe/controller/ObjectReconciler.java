@@ -1,9 +1,9 @@
 package dev.troupe.controller;
 
-import java.time.Duration;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

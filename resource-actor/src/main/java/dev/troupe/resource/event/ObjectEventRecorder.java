@@ -1,6 +1,5 @@
 package dev.troupe.resource.event;
 
-import java.time.Duration;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -14,6 +13,7 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.resource.event.EventObjects.EventText;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.troupe.resource.ownership;
 
-import java.util.Comparator;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -4,12 +4,14 @@ import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,12 @@ public final class SchedulingQueue {
                     .thenComparingLong(entry -> entry.number));
     private final PriorityQueue<Waiting> backingOff = new PriorityQueue<>(
             Comparator.<Waiting, Instant>comparing(entry -> entry.notBefore).thenComparingLong(entry -> entry.number));
+    private final Set<Waiting> parked = new LinkedHashSet<>();
+
+    /** The number of each event's last occurrence. An attempt may have missed those after its beginning. */
+    private final Map<ClusterEvent, Long> lastHappened = new EnumMap<>(ClusterEvent.class);
+
+    private long happenings;
     private long arrivals;
 
     /**
@@ -55,8 +63,10 @@ public final class SchedulingQueue {
         Instant parkedAt = Instant.MIN;
         Set<ClusterEvent> helpedBy = EnumSet.noneOf(ClusterEvent.class);
 
-        /** Events during the attempt, which may have missed them. */
-        final Set<ClusterEvent> missed = EnumSet.noneOf(ClusterEvent.class);
+        /** The number of the last event before its attempt. */
+        long takenAfter;
+
+        boolean changedSinceTaken;
 
         Waiting(long number, Instant since, PodInfo pod) {
             this.number = number;
@@ -83,7 +93,7 @@ public final class SchedulingQueue {
             active.add(entry);
         }
         if (worthATry) {
-            entry.missed.add(ClusterEvent.POD_CHANGED);
+            entry.changedSinceTaken = true;
             if (entry.place == Place.PARKED) {
                 wake(entry, now);
             }
@@ -108,8 +118,7 @@ public final class SchedulingQueue {
     public void remove(String uid) {
         Waiting entry = waiting.remove(uid);
         if (entry != null) {
-            active.remove(entry);
-            backingOff.remove(entry);
+            leave(entry);
         }
     }
 
@@ -127,7 +136,8 @@ public final class SchedulingQueue {
         }
         next.place = Place.TAKEN;
         next.attempts++;
-        next.missed.clear();
+        next.takenAfter = happenings;
+        next.changedSinceTaken = false;
         return next.pod;
     }
 
@@ -154,9 +164,10 @@ public final class SchedulingQueue {
         }
         entry.helpedBy = helpedBy;
         entry.notBefore = now.plus(backOff.after(entry.attempts));
-        entry.parkedAt = now;
-        entry.place = Place.PARKED;
-        if (entry.missed.stream().anyMatch(event -> helps(entry, event))) {
+        park(entry, now);
+        if (entry.changedSinceTaken
+                || lastHappened.entrySet().stream()
+                        .anyMatch(last -> last.getValue() > entry.takenAfter && helps(entry, last.getKey()))) {
             wake(entry, now);
         }
     }
@@ -170,8 +181,7 @@ public final class SchedulingQueue {
         entry.notBefore = now.plus(backOff.after(entry.attempts));
         // Parked instead of backing off, because pods in back-off are tried as soon as the queue is idle.
         entry.helpedBy = EnumSet.noneOf(ClusterEvent.class);
-        entry.parkedAt = now;
-        entry.place = Place.PARKED;
+        park(entry, now);
     }
 
     /** Wakes the pods that these events may help. */
@@ -179,24 +189,24 @@ public final class SchedulingQueue {
         if (events.isEmpty()) {
             return;
         }
-        for (Waiting entry : waiting.values()) {
-            if (entry.place == Place.TAKEN) {
-                entry.missed.addAll(events);
-            } else if (entry.place == Place.PARKED && events.stream().anyMatch(event -> helps(entry, event))) {
-                wake(entry, now);
-            }
+        happenings++;
+        for (ClusterEvent event : events) {
+            lastHappened.put(event, happenings);
         }
+        wakeParked(entry -> events.stream().anyMatch(event -> helps(entry, event)), now);
     }
 
     /** Wakes pods that were parked for too long, and failed ones at the end of their back-off. */
     public void timePassed(Instant now) {
-        for (Iterator<Waiting> all = waiting.values().iterator(); all.hasNext(); ) {
-            Waiting entry = all.next();
-            boolean failed = entry.helpedBy.isEmpty() && !entry.notBefore.isAfter(now);
-            if (entry.place == Place.PARKED
-                    && (failed || !entry.parkedAt.plus(longestParking).isAfter(now))) {
-                wake(entry, now);
-            }
+        wakeParked(
+                entry -> (entry.helpedBy.isEmpty() && !entry.notBefore.isAfter(now))
+                        || !entry.parkedAt.plus(longestParking).isAfter(now),
+                now);
+    }
+
+    private void wakeParked(Predicate<Waiting> due, Instant now) {
+        if (!parked.isEmpty()) {
+            parked.stream().filter(due).toList().forEach(entry -> wake(entry, now));
         }
     }
 
@@ -217,9 +227,24 @@ public final class SchedulingQueue {
 
     /** The number of pods that wait for an event. */
     public int parked() {
-        return (int) waiting.values().stream()
-                .filter(entry -> entry.place == Place.PARKED)
-                .count();
+        return parked.size();
+    }
+
+    private void park(Waiting entry, Instant now) {
+        leave(entry);
+        entry.parkedAt = now;
+        entry.place = Place.PARKED;
+        parked.add(entry);
+    }
+
+    /** Looks only where the entry is, because a search in a priority queue reads all of it. */
+    private void leave(Waiting entry) {
+        switch (entry.place) {
+            case ACTIVE -> active.remove(entry);
+            case BACKING_OFF -> backingOff.remove(entry);
+            case PARKED -> parked.remove(entry);
+            case TAKEN -> {}
+        }
     }
 
     private static boolean helps(Waiting entry, ClusterEvent event) {
@@ -227,6 +252,7 @@ public final class SchedulingQueue {
     }
 
     private void wake(Waiting entry, Instant now) {
+        parked.remove(entry);
         if (entry.notBefore.isAfter(now)) {
             entry.place = Place.BACKING_OFF;
             backingOff.add(entry);

@@ -1,6 +1,5 @@
 package dev.troupe.service.endpoints;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,8 +153,8 @@ final class EndpointsPlan {
     }
 
     private void place(Pool pool, IpFamily family, Queue<StoredObject> emptied) {
-        Queue<Backend> waiting =
-                new ArrayDeque<>(pool.unplaced().values().stream().sorted(IN_ORDER).toList());
+        Queue<Backend> waiting = new ArrayDeque<>(
+                pool.unplaced().values().stream().sorted(IN_ORDER).toList());
         pool.slices().stream().filter(slice -> slice.changed).forEach(slice -> fill(slice, waiting));
         pool.slices().stream().min(Comparator.comparingInt(Slice::size)).ifPresent(slice -> fill(slice, waiting));
         while (!waiting.isEmpty()) {

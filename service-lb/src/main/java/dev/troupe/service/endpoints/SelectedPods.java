@@ -95,7 +95,9 @@ final class SelectedPods {
             pod = new Pod(object);
             pods.put(object.key(), pod);
             for (Label label : Label.of(object.key(), pod.labels())) {
-                podsByLabel.computeIfAbsent(label, first -> HashSet.newHashSet(1)).add(pod);
+                podsByLabel
+                        .computeIfAbsent(label, first -> HashSet.newHashSet(1))
+                        .add(pod);
             }
         }
         List<ResourceKey> services = servicesOf(pod);

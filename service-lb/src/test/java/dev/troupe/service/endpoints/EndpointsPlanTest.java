@@ -1,6 +1,5 @@
 package dev.troupe.service.endpoints;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.view.PodView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,8 @@ class EndpointsPlanTest {
     private record Planned(ObjectNode endpoints, List<ObjectNode> slices) {}
 
     private static Planned plan(JsonNode service, List<ObjectNode> pods) {
-        List<PodEndpoint> read = pods.stream().map(PodView::of).map(PodEndpoint::of).toList();
+        List<PodEndpoint> read =
+                pods.stream().map(PodView::of).map(PodEndpoint::of).toList();
         return plan(service, service, Backends.ofPods(service, read, node -> ""));
     }
 
@@ -89,8 +90,7 @@ class EndpointsPlanTest {
 
     @Test
     void podsThatNameAPortDifferentlyAreASliceOfTheirOwn() {
-        Planned plan =
-                plan(service(""), List.of(pod("a", "10.17.1.2", true, 8080), pod("b", "10.17.1.3", true, 9090)));
+        Planned plan = plan(service(""), List.of(pod("a", "10.17.1.2", true, 8080), pod("b", "10.17.1.3", true, 9090)));
         assertThat(plan.slices()).hasSize(2);
         assertThat(plan.endpoints().path("subsets")).hasSize(2);
     }
@@ -189,11 +189,16 @@ class EndpointsPlanTest {
         Planned plan = plan(service(""), pods);
 
         assertThat(plan.endpoints().findValues("addresses")).map(JsonNode::size).containsExactly(675, 225);
-        assertThat(plan.endpoints().findValues("notReadyAddresses")).map(JsonNode::size).containsExactly(75, 25);
+        assertThat(plan.endpoints().findValues("notReadyAddresses"))
+                .map(JsonNode::size)
+                .containsExactly(75, 25);
         assertThat(plan.endpoints().at("/metadata/annotations"))
                 .hasToString("{\"endpoints.kubernetes.io/over-capacity\":\"truncated\"}");
         assertThat(plan.slices()).hasSize(12);
-        assertThat(plan(service(""), pods.subList(0, 1000)).endpoints().path("metadata").has("annotations"))
+        assertThat(plan(service(""), pods.subList(0, 1000))
+                        .endpoints()
+                        .path("metadata")
+                        .has("annotations"))
                 .isFalse();
     }
 

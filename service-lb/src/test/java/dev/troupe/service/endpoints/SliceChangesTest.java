@@ -162,7 +162,8 @@ class SliceChangesTest {
             Map<String, Map.Entry<String, Boolean>> now = listed();
             assertThat(now).hasSameSizeAs(pods);
             for (PodEndpoint pod : pods.values()) {
-                Map.Entry<String, Boolean> earlier = before.getOrDefault(pod.name(), now.get(pod.name()));
+                Map.Entry<String, Boolean> earlier =
+                        before.getOrDefault(pod.name(), now.getOrDefault(pod.name(), Map.entry("", false)));
                 assertThat(now.get(pod.name())).isEqualTo(Map.entry(earlier.getKey(), pod.ready()));
             }
             before = now;

@@ -54,7 +54,7 @@ final class DeploymentReconciler implements ObjectReconciler {
         this.writer = new ObjectWriter(context, COMPONENT);
     }
 
-    /** Pods are watched as well: the strategy Recreate waits until the last old one is deleted. */
+    /** The strategy Recreate needs pods as well: it waits until the last old one is deleted. */
     @Override
     public List<FeedFilter> watched(StoredObject self) {
         DeploymentFacts deployment = DeploymentFacts.of(self);
@@ -70,7 +70,7 @@ final class DeploymentReconciler implements ObjectReconciler {
         FeedFilter pods = FeedFilter.of(Resources.PODS)
                 .inNamespace(self.key().namespace())
                 .matching(pod -> selector.matches(pod.header().labels()));
-        return List.of(ownSets, pods);
+        return deployment.recreate() ? List.of(ownSets, pods) : List.of(ownSets);
     }
 
     @Override

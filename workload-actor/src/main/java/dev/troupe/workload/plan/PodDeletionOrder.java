@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 
 /**
  * Selects the pods to delete when there are too many. The order is the one that Kubernetes documents for ReplicaSets,
@@ -13,6 +12,16 @@ import java.util.function.ToIntFunction;
  */
 public final class PodDeletionOrder {
     private static final Duration JUST_RETURNED = Duration.ofMinutes(1);
+
+    private static final Comparator<Ranked> ORDER = Comparator.comparing(Ranked::pod, byHealth())
+            .thenComparingInt(ranked -> -ranked.crowding())
+            .thenComparingInt(Ranked::readiness)
+            .thenComparingInt(ranked -> -ranked.pod().restarts())
+            .thenComparingInt(Ranked::age)
+            .thenComparing(ranked -> ranked.pod().uid());
+
+    /** A pod with the figures that are too costly for each comparison. */
+    private record Ranked(PodSummary pod, int crowding, int readiness, int age) {}
 
     private PodDeletionOrder() {}
 
@@ -23,12 +32,12 @@ public final class PodDeletionOrder {
      */
     public static List<PodSummary> first(
             int count, List<PodSummary> pods, Map<String, Integer> podsOnNode, Instant now) {
-        return count >= pods.size()
-                ? List.copyOf(pods)
-                : pods.stream()
-                        .sorted(afterReturn(pods, now) ? replacementsFirst() : order(podsOnNode, now))
-                        .limit(count)
-                        .toList();
+        if (count >= pods.size()) {
+            return List.copyOf(pods);
+        }
+        return afterReturn(pods, now)
+                ? pods.stream().sorted(replacementsFirst()).limit(count).toList()
+                : sorted(pods, podsOnNode, now).subList(0, count);
     }
 
     /** Whether the surplus comes from a lost node that has just returned with its pods. */
@@ -54,17 +63,15 @@ public final class PodDeletionOrder {
 
     /** All pods in the order. */
     public static List<PodSummary> sorted(List<PodSummary> pods, Map<String, Integer> podsOnNode, Instant now) {
-        return pods.stream().sorted(order(podsOnNode, now)).toList();
-    }
-
-    static Comparator<PodSummary> order(Map<String, Integer> podsOnNode, Instant now) {
-        ToIntFunction<PodSummary> crowding = pod -> podsOnNode.getOrDefault(pod.nodeName(), 0);
-        return byHealth()
-                .thenComparing(Comparator.comparingInt(crowding).reversed())
-                .thenComparingInt(pod -> readinessRank(pod, now))
-                .thenComparing(Comparator.comparingInt(PodSummary::restarts).reversed())
-                .thenComparingInt(pod -> ageRank(pod.createdAt(), now))
-                .thenComparing(PodSummary::uid);
+        return pods.stream()
+                .map(pod -> new Ranked(
+                        pod,
+                        podsOnNode.getOrDefault(pod.nodeName(), 0),
+                        readinessRank(pod, now),
+                        ageRank(pod.createdAt(), now)))
+                .sorted(ORDER)
+                .map(Ranked::pod)
+                .toList();
     }
 
     private static int phase(PodSummary pod) {

@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.controller.Burst;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
@@ -13,6 +14,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.workload.WriteResult;
 import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.PodFactory;
@@ -23,6 +25,7 @@ import dev.troupe.workload.replicaset.plan.ReplicaSetFacts;
 import dev.troupe.workload.replicaset.plan.ReplicaSetPlan;
 import dev.troupe.workload.replicaset.plan.ReplicaSetStatus;
 import dev.troupe.workload.replicaset.plan.ReplicaSetStatus.Failure;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,18 +41,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Reconciles one ReplicaSet, or one ReplicationController, with its pods. */
 final class ReplicaSetReconciler implements ObjectReconciler {
+    /** Between two statuses in a burst: each needs a look at all pods, and makes the Deployment write its own. */
+    private static final Duration STATUS_PAUSE = Duration.ofMillis(100);
+
     private final Controller.Context context;
     private final ReplicatedKind kind;
     private final RandomGenerator random;
     private final ObjectWriter writer;
     private final Map<ResourceKey, PodSummary> pods = new HashMap<>();
     private final ReplicaCauses causes = new ReplicaCauses();
+    private final Burst burst;
+    private boolean quiet;
+
+    /** Larger than 1 while a slow start goes on from one reconciliation to the next. */
+    private volatile int firstBatch = 1;
 
     ReplicaSetReconciler(Controller.Context context, ReplicatedKind kind, RandomGenerator random) {
         this.context = context;
         this.kind = kind;
         this.random = random;
         this.writer = new ObjectWriter(context, kind.component());
+        this.burst = new Burst(context.clock());
     }
 
     @Override
@@ -66,6 +78,7 @@ final class ReplicaSetReconciler implements ObjectReconciler {
 
     @Override
     public boolean changed(Change change) {
+        burst.changed();
         PodSummary pod = PodSummary.of(change.object());
         if (change.type() == Change.Type.DELETED) {
             causes.changed(pods.remove(pod.key()), null, change.revision());
@@ -81,7 +94,10 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         Instant now = context.clock().instant();
         ReplicaSetPlan plan = ReplicaSetPlan.decide(set, pods.values(), () -> podsOnNode(set), now);
         causes.planned(set, plan);
-        if (plan.quiet()) {
+        quiet = plan.quiet();
+        int batch = firstBatch;
+        firstBatch = 1;
+        if (quiet) {
             return writeStatus(set, plan, null);
         }
         List<CompletionStage<WriteResult>> writes = new ArrayList<>();
@@ -89,17 +105,30 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         plan.release().forEach(pod -> writes.add(release(set, pod)));
         Iterator<Cause> surplus = causes.ofDeletions(plan).iterator();
         plan.delete().forEach(pod -> writes.add(delete(set, pod, surplus.next())));
+        CompletionStage<WriteResult> created = create(set, causes.ofCreations(plan), batch)
+                .thenApply(done -> {
+                    if (plan.create() == ReplicaSetPlan.BURST_REPLICAS
+                            && !done.round().failed()) {
+                        firstBatch = ReplicaSetPlan.BURST_REPLICAS / 2;
+                    }
+                    return done;
+                });
         return WriteResult.all(writes)
-                .thenCombine(create(set, causes.ofCreations(plan), 1), WriteResult::and)
+                .thenCombine(created, WriteResult::and)
                 .thenCompose(done -> done.failure() == null
                         ? CompletableFuture.completedFuture(done.round())
                         : writeStatus(set, plan, done.failure()).thenApply(done.round()::and));
     }
 
+    @Override
+    public Duration pause() {
+        return quiet && burst.isOn() ? STATUS_PAUSE : Duration.ZERO;
+    }
+
     private CompletionStage<ReconcileResult> writeStatus(
             ReplicaSetFacts set, ReplicaSetPlan plan, @Nullable Failure failure) {
         Instant now = context.clock().instant();
-        ReconcileResult quiet = ReconcileResult.again(ReplicaSetStatus.untilAvailable(set, plan.replicas(), now))
+        ReconcileResult later = ReconcileResult.again(ReplicaSetStatus.untilAvailable(set, plan.replicas(), now))
                 .and(ReconcileResult.again(plan.again()));
         ObjectNode status = ReplicaSetStatus.of(set, plan.replicas(), failure, now);
         if (kind.countsTerminating()) {
@@ -107,13 +136,13 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         }
         ObjectNode patch = StatusPatch.between(set.status(), status, set.uid());
         if (patch == null) {
-            return CompletableFuture.completedFuture(quiet);
+            return CompletableFuture.completedFuture(later);
         }
         return writer.status(set.key(), patch).handle((written, refused) -> {
             if (refused == null) {
-                return quiet.and(ReconcileResult.wroteSelf(written));
+                return later.and(ReconcileResult.wroteSelf(written));
             }
-            return ObjectWriter.gone(ObjectWriter.refusal(refused)) ? quiet : quiet.and(ReconcileResult.FAILED);
+            return ObjectWriter.gone(ObjectWriter.refusal(refused)) ? later : later.and(ReconcileResult.FAILED);
         });
     }
 
@@ -201,9 +230,9 @@ final class ReplicaSetReconciler implements ObjectReconciler {
                 .matching(pod -> related.contains(Owners.controllerUid(pod.header())));
         Map<String, Integer> counts = new HashMap<>();
         for (StoredObject object : context.feed().list(theirs).objects()) {
-            PodSummary pod = PodSummary.of(object);
-            if (pod.active()) {
-                counts.merge(pod.nodeName(), 1, Integer::sum);
+            PodSummary own = pods.get(object.key());
+            if (own != null ? own.active() : !object.header().terminating() && !PodPhases.finished(object)) {
+                counts.merge(object.header().nodeName(), 1, Integer::sum);
             }
         }
         return counts;
