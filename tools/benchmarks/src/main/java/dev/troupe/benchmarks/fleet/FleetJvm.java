@@ -27,6 +27,7 @@ final class FleetJvm implements AutoCloseable {
             "-XX:ReservedCodeCacheSize=128m",
             "-XX:+ExitOnOutOfMemoryError",
             "-Xss512k",
+            "-Djdk.httpclient.windowsize=262144",
             "-Xlog:disable",
             "-Xlog:all=warning:stderr",
             "--enable-native-access=ALL-UNNAMED",

@@ -50,7 +50,8 @@ public final class FleetMain {
                 system,
                 arguments.subList(2, arguments.size()),
                 Identity.readCertificate(Path.of(arguments.get(1))),
-                Path.of(arguments.getFirst())));
+                Path.of(arguments.getFirst()),
+                new DecodedLines()));
     }
 
     private long answer(JsonNode question) {

@@ -43,7 +43,8 @@ final class FleetWorker {
     private final CompletableFuture<Long> ready = new CompletableFuture<>();
 
     /** What the workers of a JVM share. */
-    record Shared(ActorSystem<?> system, List<String> servers, X509Certificate authority, Path folder) {}
+    record Shared(
+            ActorSystem<?> system, List<String> servers, X509Certificate authority, Path folder, DecodedLines lines) {}
 
     FleetWorker(JoinedWorker joined, Shared shared) {
         String name = joined.name();
@@ -60,7 +61,7 @@ final class FleetWorker {
                 config.getDuration("troupe.worker.renew-interval"),
                 config.getDuration("troupe.worker.renew-timeout"),
                 _ -> {});
-        control = ControlPlaneClient.connect(name, servers, () -> tls);
+        control = ControlPlaneClient.connect(name, servers, () -> tls, shared.lines()::decode);
         runtime = new SimulatedRuntime(IpNetwork.parse(joined.podSubnet()));
         NodeAgentSettings settings = settings(joined, folder, config);
         NodeAgent.Parts parts = new NodeAgent.Parts(
