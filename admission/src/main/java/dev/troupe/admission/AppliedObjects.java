@@ -110,14 +110,15 @@ final class AppliedObjects {
      * owner of what plugins added. These must add it again, or the apply would remove it.
      */
     static boolean owns(WriteRequest.Patch patch, ChangeFeed feed, String field) {
+        if (!isApply(patch)) {
+            return false;
+        }
         JsonNode entries = feed.find(patch.key())
                 .map(present -> present.view().path("metadata").path("managedFields"))
                 .orElseGet(Json::array);
-        return isApply(patch)
-                && entries.valueStream()
-                        .anyMatch(entry -> Json.text(entry, "operation").equals("Apply")
-                                && Json.text(entry, "manager")
-                                        .equals(patch.options().fieldManager())
-                                && entry.path("fieldsV1").path("f:spec").has("f:" + field));
+        return entries.valueStream()
+                .anyMatch(entry -> Json.text(entry, "operation").equals("Apply")
+                        && Json.text(entry, "manager").equals(patch.options().fieldManager())
+                        && entry.path("fieldsV1").path("f:spec").has("f:" + field));
     }
 }

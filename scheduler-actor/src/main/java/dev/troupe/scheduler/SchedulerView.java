@@ -130,11 +130,15 @@ final class SchedulerView {
         if (previous != null && !previous.header().uid().equals(uid)) {
             gone(previous.header().uid());
         }
+        if (change.type() == Change.Type.DELETED) {
+            gone(uid);
+            return;
+        }
         if (change.type() == Change.Type.MODIFIED && previous != null && stillRunning(previous, change.object())) {
             return;
         }
         PodInfo pod = PodInfo.of(change.object(), scalarNames);
-        if (change.type() == Change.Type.DELETED || pod.finished()) {
+        if (pod.finished()) {
             gone(uid);
         } else if (!pod.nodeName().isEmpty()) {
             forgetPending(uid);

@@ -329,7 +329,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
             Set<String> uids = new HashSet<>();
             for (JsonNode slice : now.slices()) {
                 for (JsonNode endpoint : slice.path("endpoints")) {
-                    String uid = endpoint.at("/targetRef/uid").asText();
+                    String uid = endpoint.path("targetRef").path("uid").asText();
                     JsonNode conditions = endpoint.path("conditions");
                     boolean ending = conditions.path("terminating").asBoolean();
                     if (!uid.isEmpty() && !ending && conditions.path("ready").asBoolean(true)) {

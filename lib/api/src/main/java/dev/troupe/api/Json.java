@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.tree.CompactNodes;
+import dev.troupe.api.tree.CompactText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ public final class Json {
 
     /** Parses the text of a stored object. */
     public static JsonNode readStored(byte[] json) {
-        return read(STORED, json);
+        JsonNode tree = CompactText.read(json);
+        return tree != null ? tree : read(STORED, json);
     }
 
     /** Parses bytes that should be JSON. */

@@ -219,17 +219,18 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
 
     /** Applies the propagation policy in a terminating owner's finalizers. */
     private CompletionStage<ReconcileResult> finishDeletion(StoredObject owner) {
+        boolean orphans = hasFinalizer(owner, ORPHAN);
+        if (!orphans && !hasFinalizer(owner, FOREGROUND)) {
+            return ReconcileResult.nothing();
+        }
         String uid = owner.header().uid();
         List<StoredObject> own = dependents.of(uid);
-        if (hasFinalizer(owner, ORPHAN)) {
+        if (orphans) {
             return own.isEmpty()
                     ? removeFinalizer(owner, ORPHAN)
                     : ReconcileResult.all(own.stream()
                             .map(dependent -> patchOwners(dependent, ownersBut(dependent, uid)))
                             .toList());
-        }
-        if (!hasFinalizer(owner, FOREGROUND)) {
-            return ReconcileResult.nothing();
         }
         List<CompletionStage<ReconcileResult>> writes = new ArrayList<>();
         boolean blocked = false;
@@ -251,7 +252,7 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     }
 
     private static boolean hasFinalizer(StoredObject object, String finalizer) {
-        return object.metadata().finalizers().contains(finalizer);
+        return object.mentions(finalizer) && object.metadata().finalizers().contains(finalizer);
     }
 
     private CompletionStage<ReconcileResult> patchOwners(StoredObject object, List<ObjectHeader.Owner> keep) {

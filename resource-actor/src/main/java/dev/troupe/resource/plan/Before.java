@@ -18,13 +18,10 @@ import dev.troupe.protocol.object.WriteOptions;
 record Before(JsonNode stored, ObjectNode normal) {
     /** @param options those of the write, which may contain the object in its present version */
     static Before of(StoredObject current, WriteOptions options, ObjectFormat format) {
-        return new Before(current.view(), normalForm(current, options, format));
-    }
-
-    /** A new tree with the normal form. */
-    static ObjectNode normalForm(StoredObject current, WriteOptions options, ObjectFormat format) {
+        // First, so that the other tree is a copy and needs no parsing.
+        JsonNode stored = current.view();
         ObjectNode normal = format.renewed(Renewal.tree(current, options.renewal()));
         format.complete(normal);
-        return normal;
+        return new Before(stored, normal);
     }
 }

@@ -64,7 +64,8 @@ final class DeletionHandling {
         if (isUnhindered(current, delete)) {
             return JournalEntries.deleted(current, current, delete.options(), now);
         }
-        ObjectNode next = Before.normalForm(current, delete.options(), format);
+        Before before = Before.of(current, delete.options(), format);
+        ObjectNode next = before.normal().deepCopy();
         long grace = strategy.graceSeconds(next, delete.gracePeriodSeconds());
         setPropagation(next, propagation(next, delete.propagation(), strategy.defaultPropagation()));
 
@@ -79,7 +80,6 @@ final class DeletionHandling {
             }
             return JournalEntries.deleted(current, current, delete.options(), now);
         }
-        Before before = Before.of(current, delete.options(), format);
         preparation.accept(next);
         markDeleted(next, grace, now);
         List<DomainEvent> facts = List.of(new DomainEvent.DeletionRequested(grace));

@@ -33,7 +33,7 @@ public final class NodeTable {
     private final Map<String, Integer> places = new HashMap<>();
     private final Map<String, Map<String, PodInfo>> podsByNode = new HashMap<>();
     private final Map<String, String> nodeOfPod = new HashMap<>();
-    private final Map<String, Map<String, Integer>> siblings = new HashMap<>();
+    private final Siblings siblings = new Siblings(node -> label(node, Siblings.ZONE));
     private final Map<String, PodInfo> keepingOthersFar = new LinkedHashMap<>();
     private final Map<String, PodInfo> preferringOthers = new LinkedHashMap<>();
     private final TreeMap<Integer, Integer> priorities = new TreeMap<>();
@@ -142,9 +142,9 @@ public final class NodeTable {
         return place == null ? Map.of() : labels(place);
     }
 
-    /** The number of pods of this controller on each node, by the node's name. */
-    public Map<String, Integer> siblings(String controllerUid) {
-        return siblings.getOrDefault(controllerUid, Map.of());
+    /** Where the pods of each controller are. */
+    public Siblings siblings() {
+        return siblings;
     }
 
     /** A node's label; null if the label or the node does not exist. */
@@ -211,6 +211,9 @@ public final class NodeTable {
     public Set<ClusterEvent> putNode(StoredObject object) {
         NodeInfo node = NodeInfo.of(object, scalarNames);
         Integer place = places.get(node.name());
+        if (place == null || !nodes[place].labels().equals(node.labels())) {
+            siblings.nodesChanged();
+        }
         if (place != null) {
             NodeInfo before = nodes[place];
             nodes[place] = node;
@@ -230,6 +233,7 @@ public final class NodeTable {
         if (place == null) {
             return;
         }
+        siblings.nodesChanged();
         int last = --size;
         if (place != last) {
             nodes[place] = nodes[last];
@@ -293,13 +297,8 @@ public final class NodeTable {
         note(keepingOthersFar, pod, sign > 0 && !pod.affinity().far().isEmpty());
         note(preferringOthers, pod, sign > 0 && pod.affinity().affectsScores());
         String controller = pod.controllerUid();
-        if (controller.isEmpty()) {
-            return;
-        }
-        Map<String, Integer> counts = siblings.computeIfAbsent(controller, missing -> new HashMap<>());
-        sum(counts, nodeName, sign);
-        if (counts.isEmpty()) {
-            siblings.remove(controller);
+        if (!controller.isEmpty()) {
+            siblings.count(controller, nodeName, sign);
         }
     }
 

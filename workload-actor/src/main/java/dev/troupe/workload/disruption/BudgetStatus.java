@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +41,11 @@ record BudgetStatus(ObjectNode status, @Nullable Instant recheck, boolean unmana
     /**
      * Calculates the status.
      *
+     * @param ready whether a pod is Ready
      * @throws IllegalStateException if the number of expected pods is unknown
      */
-    static BudgetStatus of(JsonNode budget, List<StoredObject> pods, Scale scale, Instant now) {
+    static BudgetStatus of(
+            JsonNode budget, List<StoredObject> pods, Predicate<StoredObject> ready, Scale scale, Instant now) {
         Wanted wanted = wanted(budget.path("spec"), pods, scale);
         ObjectNode disrupted = Json.object();
         Instant recheck = null;
@@ -52,13 +54,12 @@ record BudgetStatus(ObjectNode status, @Nullable Instant recheck, boolean unmana
             if (pod.header().terminating()) {
                 continue;
             }
-            PodView view = pod.asPod();
             String name = pod.key().name();
-            Instant until = disruptedUntil(budget.at("/status/disruptedPods").path(name), view);
+            Instant until = disruptedUntil(budget.at("/status/disruptedPods").path(name), pod);
             if (until != null && until.isAfter(now)) {
                 disrupted.set(name, budget.at("/status/disruptedPods").path(name));
                 recheck = recheck == null || until.isBefore(recheck) ? until : recheck;
-            } else if (view.status().isReady()) {
+            } else if (ready.test(pod)) {
                 healthy++;
             }
         }
@@ -89,11 +90,12 @@ record BudgetStatus(ObjectNode status, @Nullable Instant recheck, boolean unmana
         return status;
     }
 
-    private static @Nullable Instant disruptedUntil(JsonNode time, PodView pod) {
+    private static @Nullable Instant disruptedUntil(JsonNode time, StoredObject pod) {
         Instant disrupted = Timestamps.parse(time.asText(""));
-        Instant created = pod.metadata().creationTimestamp();
         // A pod that was created later only has the name of the evicted one.
-        return disrupted == null || created.isAfter(disrupted) ? null : disrupted.plus(DELETION_TIMEOUT);
+        return disrupted == null || pod.metadata().creationTimestamp().isAfter(disrupted)
+                ? null
+                : disrupted.plus(DELETION_TIMEOUT);
     }
 
     private static Wanted wanted(JsonNode spec, List<StoredObject> pods, Scale scale) {

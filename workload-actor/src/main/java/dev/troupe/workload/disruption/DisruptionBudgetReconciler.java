@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.controller.Burst;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
@@ -14,7 +15,9 @@ import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +28,24 @@ final class DisruptionBudgetReconciler implements ObjectReconciler {
     private static final List<String> OWNERS = List.of(
             Resources.REPLICA_SETS, Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.REPLICATION_CONTROLLERS);
 
+    /** Between two statuses in a burst, because each needs a look at all pods. Evictions change the status themselves. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final OwnerScale scale;
+    private final Burst burst;
+
+    /** Of the pods in the last reconciliation, so that the next one parses only those that have changed. */
+    private Map<StoredObject, Boolean> readiness = Map.of();
+
     private LabelSelector selector = LabelSelector.nothing();
 
     DisruptionBudgetReconciler(Controller.Context context, Kinds kinds) {
         this.context = context;
         this.writer = new ObjectWriter(context, COMPONENT);
         this.scale = new OwnerScale(context.feed(), kinds);
+        this.burst = new Burst(context.clock());
     }
 
     /** All pods of the namespace, because the budget's selector may change. */
@@ -50,10 +62,19 @@ final class DisruptionBudgetReconciler implements ObjectReconciler {
     public boolean changed(Change change) {
         StoredObject previous = change.previous();
         if (change.object().key().resource().equals(Resources.PODS)) {
-            return selector.matches(change.object().header().labels())
+            boolean selected = selector.matches(change.object().header().labels())
                     || (previous != null && selector.matches(previous.header().labels()));
+            if (selected) {
+                burst.changed();
+            }
+            return selected;
         }
         return previous == null || replicas(previous) != replicas(change.object());
+    }
+
+    @Override
+    public Duration pause() {
+        return burst.isOn() ? PAUSE : Duration.ZERO;
     }
 
     private static int replicas(StoredObject owner) {
@@ -71,8 +92,10 @@ final class DisruptionBudgetReconciler implements ObjectReconciler {
                         .matching(pod -> selected.matches(pod.header().labels())))
                 .objects();
         Instant now = context.clock().instant();
+        Map<StoredObject, Boolean> before = readiness;
+        readiness = new HashMap<>();
         try {
-            BudgetStatus next = BudgetStatus.of(budget, pods, scale, now);
+            BudgetStatus next = BudgetStatus.of(budget, pods, pod -> isReady(pod, before), scale, now);
             boolean changes = !next.status().equals(budget.path("status"));
             if (changes && pods.isEmpty()) {
                 event(self, "Normal", "NoPods", "No matching pods found");
@@ -95,6 +118,13 @@ final class DisruptionBudgetReconciler implements ObjectReconciler {
                     "Failed to calculate the number of expected pods: " + why);
             return write(self, budget, BudgetStatus.failed(budget, why, now), null, now);
         }
+    }
+
+    private boolean isReady(StoredObject pod, Map<StoredObject, Boolean> before) {
+        Boolean known = before.get(pod);
+        boolean ready = known != null ? known : pod.asPod().status().isReady();
+        readiness.put(pod, ready);
+        return ready;
     }
 
     /**

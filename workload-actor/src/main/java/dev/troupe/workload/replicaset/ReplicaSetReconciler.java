@@ -28,6 +28,7 @@ import dev.troupe.workload.replicaset.plan.ReplicaSetStatus.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaSetReconciler implements ObjectReconciler {
     /** Between two statuses in a burst: each needs a look at all pods, and makes the Deployment write its own. */
     private static final Duration STATUS_PAUSE = Duration.ofMillis(100);
+
+    /** The pause of a set with more than 4,000 pods grows with them. */
+    private static final Duration PAUSE_PER_POD = Duration.ofNanos(25_000);
 
     private final Controller.Context context;
     private final ReplicatedKind kind;
@@ -79,10 +83,10 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     @Override
     public boolean changed(Change change) {
         burst.changed();
-        PodSummary pod = PodSummary.of(change.object());
         if (change.type() == Change.Type.DELETED) {
-            causes.changed(pods.remove(pod.key()), null, change.revision());
+            causes.changed(pods.remove(change.object().key()), null, change.revision());
         } else {
+            PodSummary pod = PodSummary.of(change.object());
             causes.changed(pods.put(pod.key(), pod), pod, change.revision());
         }
         return true;
@@ -122,7 +126,9 @@ final class ReplicaSetReconciler implements ObjectReconciler {
 
     @Override
     public Duration pause() {
-        return quiet && burst.isOn() ? STATUS_PAUSE : Duration.ZERO;
+        return quiet && burst.isOn()
+                ? Collections.max(List.of(STATUS_PAUSE, PAUSE_PER_POD.multipliedBy(pods.size())))
+                : Duration.ZERO;
     }
 
     private CompletionStage<ReconcileResult> writeStatus(

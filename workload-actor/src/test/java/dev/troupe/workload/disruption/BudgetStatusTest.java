@@ -11,11 +11,14 @@ import dev.troupe.testkit.PodBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class BudgetStatusTest {
+    private static final Predicate<StoredObject> READY =
+            pod -> pod.asPod().status().isReady();
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private static ObjectNode budget(String spec) {
@@ -54,7 +57,7 @@ final class BudgetStatusTest {
     void countsWhatMayBeEvicted(
             String spec, int ready, int unready, int scale, int expected, int desired, int allowed) {
         ObjectNode status = BudgetStatus.of(
-                        budget(spec), pods(ready, unready), pods -> new BudgetStatus.Expected(scale, false), NOW)
+                        budget(spec), pods(ready, unready), READY, pods -> new BudgetStatus.Expected(scale, false), NOW)
                 .status();
         assertThat(status.path("expectedPods").asInt()).isEqualTo(expected);
         assertThat(status.path("desiredHealthy").asInt()).isEqualTo(desired);
@@ -71,11 +74,11 @@ final class BudgetStatusTest {
         Json.child(Json.child(budget, "status"), "disruptedPods")
                 .put("p0", NOW.toString())
                 .put("gone", NOW.toString());
-        BudgetStatus fresh = BudgetStatus.of(budget, pods(2, 0), pods -> unused(), NOW.plusSeconds(60));
+        BudgetStatus fresh = BudgetStatus.of(budget, pods(2, 0), READY, pods -> unused(), NOW.plusSeconds(60));
         assertThat(fresh.status().path("currentHealthy").asInt()).isEqualTo(1);
         assertThat(fresh.status().path("disruptedPods").toString()).isEqualTo("{\"p0\":\"" + NOW + "\"}");
         assertThat(fresh.recheck()).isEqualTo(NOW.plusSeconds(120));
-        BudgetStatus late = BudgetStatus.of(budget, pods(2, 0), pods -> unused(), NOW.plusSeconds(121));
+        BudgetStatus late = BudgetStatus.of(budget, pods(2, 0), READY, pods -> unused(), NOW.plusSeconds(121));
         assertThat(late.status().path("currentHealthy").asInt()).isEqualTo(2);
         assertThat(late.status().has("disruptedPods")).isFalse();
     }

@@ -2,9 +2,11 @@ package dev.troupe.scheduler.plan.score;
 
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
+import dev.troupe.scheduler.plan.Siblings;
 import dev.troupe.scheduler.plan.SpreadConstraint;
 import dev.troupe.scheduler.plan.TopologyPairCounts;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,20 +14,25 @@ import org.jspecify.annotations.Nullable;
  * a pod without constraints, the group is all pods of the same controller, spread over nodes and zones.
  */
 public final class PodTopologySpreadScore implements Score {
-    private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final String ZONE = "topology.kubernetes.io/zone";
-
     private final List<SpreadConstraint> constraints;
     private final TopologyPairCounts counts;
+    private final Map<String, Integer> siblingsOnNodes;
+    private final Map<String, Integer> siblingsInZones;
 
     /** Creates a score without pods; {@link #prepare} collects them. */
     public PodTopologySpreadScore() {
-        this(List.of(), new TopologyPairCounts());
+        this(List.of(), new TopologyPairCounts(), Map.of(), Map.of());
     }
 
-    private PodTopologySpreadScore(List<SpreadConstraint> constraints, TopologyPairCounts counts) {
+    private PodTopologySpreadScore(
+            List<SpreadConstraint> constraints,
+            TopologyPairCounts counts,
+            Map<String, Integer> siblingsOnNodes,
+            Map<String, Integer> siblingsInZones) {
         this.constraints = constraints;
         this.counts = counts;
+        this.siblingsOnNodes = siblingsOnNodes;
+        this.siblingsInZones = siblingsInZones;
     }
 
     @Override
@@ -57,19 +64,17 @@ public final class PodTopologySpreadScore implements Score {
                 .toList();
         TopologyPairCounts found = new TopologyPairCounts();
         if (asked.isEmpty()) {
-            nodes.siblings(pod.controllerUid()).forEach((node, number) -> {
-                found.add(HOSTNAME, node, number);
-                String zone = nodes.label(node, ZONE);
-                if (zone != null) {
-                    found.add(ZONE, zone, number);
-                }
-            });
-        } else {
-            for (int place = 0; place < nodes.size(); place++) {
-                count(pod, nodes, place, asked, found);
-            }
+            String controller = pod.controllerUid();
+            return new PodTopologySpreadScore(
+                    asked,
+                    found,
+                    nodes.siblings().onNodes(controller),
+                    nodes.siblings().inZones(controller));
         }
-        return new PodTopologySpreadScore(asked, found);
+        for (int place = 0; place < nodes.size(); place++) {
+            count(pod, nodes, place, asked, found);
+        }
+        return new PodTopologySpreadScore(asked, found, Map.of(), Map.of());
     }
 
     private static void count(
@@ -91,8 +96,9 @@ public final class PodTopologySpreadScore implements Score {
     @Override
     public long mark(PodInfo pod, NodeTable nodes, int place) {
         if (constraints.isEmpty()) {
-            return counts.get(HOSTNAME, nodes.name(place))
-                    + inDomain(ZONE, nodes.labels(place).get(ZONE));
+            String zone = nodes.labels(place).get(Siblings.ZONE);
+            return (long) siblingsOnNodes.getOrDefault(nodes.name(place), 0)
+                    + (zone == null ? 0 : siblingsInZones.getOrDefault(zone, 0));
         }
         long sum = 0;
         for (int i = 0; i < constraints.size(); i++) {
