@@ -122,6 +122,34 @@ final class ListTest {
         assertThat(last.path("metadata").has("remainingItemCount")).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"counted, ''", "selected, &labelSelector=app%3Dx"})
+    void pagesShowOneMomentThoughMostObjectsAreNew(String namespace, String selector) throws Exception {
+        List<String> old = List.of("a", "c", "e", "g", "i", "k", "m");
+        old.forEach(name -> make(namespace, name, "x"));
+        String pages = path(namespace) + "?limit=2" + selector;
+        JsonNode page = server.json(pages);
+        for (int i = 0; i < 20; i++) {
+            make(namespace, "d" + i, "x");
+            make(namespace, "z" + i, "x");
+        }
+        server.cluster.delete(new ResourceKey("configmaps", namespace, "e"));
+        server.cluster.delete(new ResourceKey("configmaps", namespace, "m"));
+        server.cluster.edit(
+                new ResourceKey("configmaps", namespace, "g"),
+                tree -> tree.withObject("/metadata/labels").put("app", "y"));
+
+        List<String> found = names(page);
+        while (page.path("metadata").has("continue")) {
+            assertThat(page.at("/metadata/remainingItemCount").asInt())
+                    .isEqualTo(selector.isEmpty() ? old.size() - found.size() : 0);
+            page = server.json(
+                    pages + "&continue=" + page.at("/metadata/continue").asText());
+            found.addAll(names(page));
+        }
+        assertThat(found).isEqualTo(old);
+    }
+
     @Test
     void exactRevisionShowsThatRevision() throws Exception {
         make("exact", "a", "x");

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.limit;
 
+import dev.troupe.httpserver.Body;
 import dev.troupe.httpserver.Turn;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +47,15 @@ final class CountedTurn implements Turn {
     }
 
     @Override
-    public boolean answer(long bytes, Runnable late) {
+    public boolean answer(Body body, Runnable late) {
+        long bytes = body.held();
         if (bytes > SMALL_BYTES) {
             if (!limits.answers().take(bytes)) {
                 return false;
             }
             answerBytes += bytes;
         }
-        expect(bytes, late);
+        expect(body.length(), late);
         return true;
     }
 

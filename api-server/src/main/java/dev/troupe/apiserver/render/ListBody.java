@@ -1,46 +1,71 @@
 package dev.troupe.apiserver.render;
 
-import dev.troupe.httpserver.Body;
+import dev.troupe.httpserver.JsonList;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Iterator;
-import java.util.List;
 import java.util.NoSuchElementException;
 
-/**
- * The JSON text of a list. It copies the items only when their chunk is needed.
- *
- * @param <T> the source of an item's text
- */
-final class ListBody<T> implements Body {
+/** The JSON text of a list. It copies the items only when their chunk is needed. */
+final class ListBody implements JsonList {
     /** A chunk ends after the item that reaches this length. */
     private static final int CHUNK_BYTES = 128 * 1024;
 
-    private static final byte[] ITEMS = ",\"items\":[".getBytes(StandardCharsets.UTF_8);
+    /** What waits for the socket. */
+    private static final int BUFFERED_BYTES = 4 * CHUNK_BYTES;
+
+    /** The objects are the feed's, but the list keeps those that change until it is sent. It counts one in so many. */
+    private static final int OBJECTS_PER_CHANGED = 8;
+
+    private static final int ITEMS_BETWEEN_YIELDS = 256;
     private static final byte[] END = "]}".getBytes(StandardCharsets.UTF_8);
 
+    private final byte[] withoutItems;
     private final byte[] head;
-    private final List<T> items;
-    private final Text<T> text;
+    private final byte[] headOfBatch;
+    private final Items items;
+    private final int[] lengths;
     private final long length;
 
-    /** The JSON text of items. */
-    interface Text<T> {
-        int length(T item);
+    /** The JSON texts of the items. */
+    interface Items {
+        int count();
+
+        /** Is called once for each item, in order, before the other methods. */
+        int measure(int item);
 
         /** Returns the index after the last byte. */
-        int copy(T item, byte[] target, int at);
+        int copy(int item, byte[] target, int at);
+
+        /** The bytes of the texts that it has in addition to the objects. */
+        default long kept() {
+            return 0;
+        }
     }
 
-    /** @param withoutItems the JSON object with the other fields of the list */
-    ListBody(byte[] withoutItems, List<T> items, Text<T> text) {
-        this.head = new byte[withoutItems.length - 1 + ITEMS.length];
-        System.arraycopy(withoutItems, 0, head, 0, withoutItems.length - 1);
-        System.arraycopy(ITEMS, 0, head, withoutItems.length - 1, ITEMS.length);
+    /**
+     * Blocks for long lists.
+     *
+     * @param withoutItems the JSON object with the other fields of the list
+     * @param field the name of the last field, which has the items
+     */
+    ListBody(byte[] withoutItems, String field, Items items) {
+        this.withoutItems = withoutItems;
+        this.headOfBatch = ("{\"" + field + "\":[").getBytes(StandardCharsets.UTF_8);
+        int comma = withoutItems.length - 1;
+        this.head = Arrays.copyOf(withoutItems, comma + headOfBatch.length);
+        System.arraycopy(headOfBatch, 0, head, comma, headOfBatch.length);
+        head[comma] = ',';
         this.items = items;
-        this.text = text;
-        long sum = (long) head.length + END.length;
-        for (int i = 0; i < items.size(); i++) {
-            sum += lengthOf(i);
+        this.lengths = new int[items.count()];
+        long sum = (long) head.length + END.length + Math.max(0, lengths.length - 1);
+        for (int i = 0; i < lengths.length; i++) {
+            lengths[i] = items.measure(i);
+            sum += lengths[i];
+            if (sum > KEPT_BYTES && i % ITEMS_BETWEEN_YIELDS == 0) {
+                // Virtual threads are not preempted.
+                Thread.yield();
+            }
         }
         this.length = sum;
     }
@@ -51,18 +76,35 @@ final class ListBody<T> implements Body {
     }
 
     @Override
-    public Iterator<byte[]> iterator() {
-        return new Chunks();
+    public long held() {
+        return Math.min(length, BUFFERED_BYTES + items.kept() + length / OBJECTS_PER_CHANGED);
     }
 
-    /** With the comma before it. */
-    private int lengthOf(int item) {
-        return text.length(items.get(item)) + (item == 0 ? 0 : 1);
+    @Override
+    public Iterator<byte[]> iterator() {
+        return new Chunks(false);
+    }
+
+    @Override
+    public byte[] withoutItems() {
+        return withoutItems;
+    }
+
+    @Override
+    public Iterator<byte[]> batches() {
+        return new Chunks(true);
     }
 
     private final class Chunks implements Iterator<byte[]> {
+        /** Whether each chunk is a JSON object of its own. */
+        private final boolean whole;
+
         private int next;
         private boolean ended;
+
+        Chunks(boolean whole) {
+            this.whole = whole;
+        }
 
         @Override
         public boolean hasNext() {
@@ -74,20 +116,22 @@ final class ListBody<T> implements Body {
             if (ended) {
                 throw new NoSuchElementException();
             }
-            int at = next == 0 ? head.length : 0;
+            byte[] start = whole ? headOfBatch : head;
+            int withoutComma = whole ? next : 0;
+            int at = next == withoutComma ? start.length : 0;
             int size = 0;
             int end = next;
-            while (end < items.size() && size < CHUNK_BYTES) {
-                size += lengthOf(end++);
+            for (; end < lengths.length && size < CHUNK_BYTES; end++) {
+                size += lengths[end] + (end == withoutComma ? 0 : 1);
             }
-            ended = end == items.size();
-            byte[] chunk = new byte[at + size + (ended ? END.length : 0)];
-            System.arraycopy(head, 0, chunk, 0, at);
+            ended = end == lengths.length;
+            byte[] chunk = new byte[at + size + (ended || whole ? END.length : 0)];
+            System.arraycopy(start, 0, chunk, 0, at);
             for (; next < end; next++) {
-                if (next > 0) {
+                if (next != withoutComma) {
                     chunk[at++] = ',';
                 }
-                at = text.copy(items.get(next), chunk, at);
+                at = items.copy(next, chunk, at);
             }
             System.arraycopy(END, 0, chunk, at, chunk.length - at);
             return chunk;

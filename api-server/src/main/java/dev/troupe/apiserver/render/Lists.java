@@ -5,36 +5,73 @@ import dev.troupe.api.Json;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
 /** Common parts of lists in all formats. */
 final class Lists {
-    private static final ListBody.Text<byte[]> WRITTEN = new ListBody.Text<>() {
-        @Override
-        public int length(byte[] item) {
-            return item.length;
+    private static final String ITEMS = "items";
+
+    /** Keeps the texts of the first objects. Those of the others are written twice: for their length, and to be sent. */
+    private static final class Written implements ListBody.Items {
+        private final List<StoredObject> objects;
+        private final Function<StoredObject, byte[]> each;
+        private final List<byte[]> first = new ArrayList<>();
+        private long kept;
+
+        Written(List<StoredObject> objects, Function<StoredObject, byte[]> each) {
+            this.objects = objects;
+            this.each = each;
         }
 
         @Override
-        public int copy(byte[] item, byte[] target, int at) {
-            System.arraycopy(item, 0, target, at, item.length);
-            return at + item.length;
-        }
-    };
-
-    private record Stored(EmptyParts parts, boolean withType) implements ListBody.Text<StoredObject> {
-        @Override
-        public int length(StoredObject item) {
-            return (withType ? item.jsonLength() : item.jsonLengthWithoutType())
-                    + item.gaps(parts).length();
+        public int count() {
+            return objects.size();
         }
 
         @Override
-        public int copy(StoredObject item, byte[] target, int at) {
+        public int measure(int item) {
+            byte[] text = each.apply(objects.get(item));
+            if (kept < Body.KEPT_BYTES) {
+                first.add(text);
+                kept += text.length;
+            }
+            return text.length;
+        }
+
+        @Override
+        public int copy(int item, byte[] target, int at) {
+            byte[] text = item < first.size() ? first.get(item) : each.apply(objects.get(item));
+            System.arraycopy(text, 0, target, at, text.length);
+            return at + text.length;
+        }
+
+        @Override
+        public long kept() {
+            return kept;
+        }
+    }
+
+    private record Stored(List<StoredObject> objects, EmptyParts parts, boolean withType) implements ListBody.Items {
+        @Override
+        public int count() {
+            return objects.size();
+        }
+
+        @Override
+        public int measure(int item) {
+            StoredObject object = objects.get(item);
+            return (withType ? object.jsonLength() : object.jsonLengthWithoutType())
+                    + object.gaps(parts).length();
+        }
+
+        @Override
+        public int copy(int item, byte[] target, int at) {
+            StoredObject object = objects.get(item);
             return withType
-                    ? item.copyJson(item.gaps(parts), target, at)
-                    : item.copyJsonWithoutType(item.gaps(parts), target, at);
+                    ? object.copyJson(object.gaps(parts), target, at)
+                    : object.copyJsonWithoutType(object.gaps(parts), target, at);
         }
     }
 
@@ -43,10 +80,18 @@ final class Lists {
 
     private Lists() {}
 
-    /** A list whose items are created now, one by one. */
+    /**
+     * A list whose items are created one by one.
+     *
+     * @param each gives the same text each time, and does not block
+     */
     static Body write(ObjectNode head, Page page, Function<StoredObject, byte[]> each) {
-        List<byte[]> items = page.objects().stream().map(each).toList();
-        return new ListBody<>(Json.write(head), items, WRITTEN);
+        return new ListBody(Json.write(head), ITEMS, new Written(page.objects(), each));
+    }
+
+    /** As {@link #write}, for a table. */
+    static Body writeRows(ObjectNode head, List<StoredObject> objects, Function<StoredObject, byte[]> each) {
+        return new ListBody(Json.write(head), "rows", new Written(objects, each));
     }
 
     /**
@@ -55,7 +100,7 @@ final class Lists {
      * @param withType whether the items have apiVersion and kind
      */
     static Body writeStored(ObjectNode head, Page page, EmptyParts parts, boolean withType) {
-        return new ListBody<>(Json.write(head), page.objects(), new Stored(parts, withType));
+        return new ListBody(Json.write(head), ITEMS, new Stored(page.objects(), parts, withType));
     }
 
     /** The list without its items. */

@@ -6,6 +6,8 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /** Only the metadata of objects: PartialObjectMetadata and its list. */
 final class MetadataRenderer implements ResponseSerializer {
@@ -13,6 +15,7 @@ final class MetadataRenderer implements ResponseSerializer {
 
     private final String apiVersion;
     private final boolean ofList;
+    private final byte[] beforeMetadata;
 
     /**
      * @param apiVersion {@code meta.k8s.io/v1} or {@code meta.k8s.io/v1beta1}
@@ -21,6 +24,8 @@ final class MetadataRenderer implements ResponseSerializer {
     MetadataRenderer(String apiVersion, boolean ofList) {
         this.ofList = ofList;
         this.apiVersion = apiVersion;
+        this.beforeMetadata = ("{\"kind\":\"" + KIND + "\",\"apiVersion\":\"" + apiVersion + "\",\"metadata\":")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     static ObjectNode partial(String apiVersion, JsonNode metadata) {
@@ -36,7 +41,12 @@ final class MetadataRenderer implements ResponseSerializer {
     }
 
     private byte[] item(StoredObject object) {
-        return Json.write(partial(apiVersion, object.tree().path("metadata")));
+        byte[] metadata = object.metadataJson();
+        return ByteBuffer.allocate(beforeMetadata.length + metadata.length + 1)
+                .put(beforeMetadata)
+                .put(metadata)
+                .put((byte) '}')
+                .array();
     }
 
     @Override

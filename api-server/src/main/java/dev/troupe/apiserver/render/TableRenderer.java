@@ -8,6 +8,7 @@ import dev.troupe.apiserver.table.TableColumn;
 import dev.troupe.apiserver.table.TablePrinter;
 import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
+import java.time.Instant;
 import java.time.InstantSource;
 
 /** Tables, as {@code kubectl get} prints them. */
@@ -49,12 +50,11 @@ final class TableRenderer implements ResponseSerializer {
 
     @Override
     public Body list(Page page) {
-        ObjectNode table = table(Lists.metadata(page), true);
-        ArrayNode rows = table.putArray("rows");
-        for (StoredObject object : resource.conversion().served(page.objects())) {
-            rows.add(row(object));
-        }
-        return Body.of(Json.write(table));
+        Instant now = clock.instant();
+        return Lists.writeRows(
+                table(Lists.metadata(page), true),
+                resource.conversion().served(page.objects()),
+                object -> Json.write(row(object, now)));
     }
 
     @Override
@@ -90,7 +90,7 @@ final class TableRenderer implements ResponseSerializer {
 
     private byte[] one(ObjectNode metadata, StoredObject object, boolean columns) {
         ObjectNode table = table(metadata, columns);
-        table.putArray("rows").add(row(object));
+        table.putArray("rows").add(row(object, clock.instant()));
         return Json.write(table);
     }
 
@@ -108,13 +108,13 @@ final class TableRenderer implements ResponseSerializer {
         return table;
     }
 
-    private ObjectNode row(StoredObject object) {
+    private ObjectNode row(StoredObject object, Instant now) {
         ObjectNode tree = object.tree();
         if (resource.kind().isCustom() && resource.conversion().changes(object)) {
             tree = resource.conversion().toServed(tree);
         }
         ObjectNode row = Json.object();
-        row.set("cells", printer.cells(tree, clock.instant()));
+        row.set("cells", printer.cells(tree, now));
         switch (include) {
             case NONE -> row.putNull("object");
             case METADATA -> row.set("object", MetadataRenderer.partial(apiVersion, tree.path("metadata")));

@@ -17,16 +17,18 @@ import java.util.Base64;
  * @param since when the first page was sent, in seconds of Unix time
  * @param namespace the namespace of the last object on the page
  * @param name its name
+ * @param remaining the number of objects after it; {@link #UNCOUNTED} if that is unknown
  */
-record ContinueToken(long revision, long since, String namespace, String name) {
+record ContinueToken(long revision, long since, String namespace, String name, long remaining) {
     static final long LATEST = -1;
+    static final long UNCOUNTED = -1;
 
     /** At least as long as Kubernetes keeps old revisions; clients expect that tokens expire. */
     static final Duration LIFETIME = Duration.ofMinutes(5);
 
     /** The same position in the latest state. */
     ContinueToken inLatest() {
-        return new ContinueToken(LATEST, since, namespace, name);
+        return new ContinueToken(LATEST, since, namespace, name, UNCOUNTED);
     }
 
     /** Whether the token has expired, so that the client must decide how to continue. */
@@ -40,7 +42,8 @@ record ContinueToken(long revision, long since, String namespace, String name) {
                 .put("rv", revision)
                 .put("since", since)
                 .put("namespace", namespace)
-                .put("name", name));
+                .put("name", name)
+                .put("remaining", remaining));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(json);
     }
 
@@ -56,7 +59,8 @@ record ContinueToken(long revision, long since, String namespace, String name) {
                         json.path("rv").asLong(),
                         json.path("since").asLong(),
                         json.path("namespace").asText(),
-                        json.path("name").asText());
+                        json.path("name").asText(),
+                        json.path("remaining").asLong(UNCOUNTED));
             }
         } catch (IOException | IllegalArgumentException e) {
             // Refused below.

@@ -52,8 +52,9 @@ public final class FrozenListVerb implements AnsweringVerb {
                         _ -> {
                             List<StoredObject> objects =
                                     source.read(selection.place(), wanted, all ? 0 : parameters.limit() + 1);
+                            List<StoredObject> selected = selection.rest().apply(objects);
                             ListVerb.Found found = new ListVerb.Found(
-                                    revision, 0, selection.rest().apply(objects), all);
+                                    revision, 0, selected, all ? selected.size() : ContinueToken.UNCOUNTED);
                             return Answer.json(200, serializer.list(ListVerb.page(found, parameters, selection)));
                         },
                         dependencies.workers());

@@ -1,6 +1,8 @@
 package dev.troupe.apiserver.verb;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.render.Page;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.ListParameters;
@@ -42,7 +44,11 @@ public final class ListVerb implements AnsweringVerb {
         ListParameters parameters =
                 ListParameters.read(request.query(), false, request.resource().kind());
         Selection selection = Selection.of(request.info(), request.resource(), request.query());
-        return listing(request, parameters, selection)
+        // What a webhook converts is selected afterwards, so nobody knows how many objects make a page.
+        boolean all = parameters.limit() <= 0
+                || parameters.limit() >= Integer.MAX_VALUE
+                || (selection.selective() && request.resource().conversion().isSlow());
+        return listing(request, parameters, selection, !all)
                 .thenApplyAsync(
                         listing -> Answer.json(200, serializer.list(page(listing, parameters, selection))),
                         dependencies.workers());
@@ -52,12 +58,23 @@ public final class ListVerb implements AnsweringVerb {
      * The result of a list.
      *
      * @param since when the client first received this revision, in seconds of Unix time
-     * @param counted whether all remaining objects are included; if not, there is one more object than the limit
+     * @param objects all that remain, or more than the limit
+     * @param count the number of all that remain, or {@link ContinueToken#UNCOUNTED}
      */
-    record Found(long revision, long since, List<StoredObject> objects, boolean counted) {}
+    record Found(long revision, long since, List<StoredObject> objects, long count) {
+        static Found all(long revision, long since, List<StoredObject> objects) {
+            return new Found(revision, since, objects, objects.size());
+        }
+    }
 
     /** Completes on a worker thread with the requested objects, including all that remain after the continue token. */
     CompletionStage<Found> listing(ApiRequest request, ListParameters parameters, Selection selection) {
+        return listing(request, parameters, selection, false);
+    }
+
+    /** @param onePage whether the objects of later pages may be left out */
+    private CompletionStage<Found> listing(
+            ApiRequest request, ListParameters parameters, Selection selection, boolean onePage) {
         if (!parameters.continueToken().isEmpty()) {
             ContinueToken token = ContinueToken.decode(parameters.continueToken());
             if (token.expired(dependencies.clock().instant())
@@ -67,14 +84,14 @@ public final class ListVerb implements AnsweringVerb {
             }
             return token.revision() == ContinueToken.LATEST
                     ? current(dependencies.feed().catchUp(), selection, token)
-                    : snapshot(parameters, selection, token.revision(), token);
+                    : snapshot(parameters, selection, token.revision(), token, onePage);
         }
         if (parameters.exact()) {
             if (!dependencies.oldRevisions().mayList(request, parameters.resourceVersion())) {
                 throw ApiException.expired(REVISION_EXPIRED);
             }
             return ResourceVersionWait.reach(dependencies.feed(), parameters.resourceVersion())
-                    .thenCompose(reached -> snapshot(parameters, selection, parameters.resourceVersion(), null));
+                    .thenCompose(reached -> snapshot(parameters, selection, parameters.resourceVersion(), null, false));
         }
         return current(
                 parameters.resourceVersionSent()
@@ -89,35 +106,45 @@ public final class ListVerb implements AnsweringVerb {
         return fresh.thenApplyAsync(
                 reached -> {
                     ChangeFeed.Listing listing = dependencies.feed().list(selection.place());
-                    return new Found(
+                    return Found.all(
                             listing.revision(),
                             now(),
                             token == null
                                     ? selection.rest().apply(listing.objects())
-                                    : after(token, listing.objects(), selection),
-                            true);
+                                    : after(token, listing.objects(), selection));
                 },
                 dependencies.workers());
     }
 
     private CompletionStage<Found> snapshot(
-            ListParameters parameters, Selection selection, long revision, @Nullable ContinueToken token) {
+            ListParameters parameters,
+            Selection selection,
+            long revision,
+            @Nullable ContinueToken token,
+            boolean onePage) {
         if (revision > dependencies.feed().head()) {
             return CompletableFuture.failedFuture(
                     ApiException.badRequest("continue key is not valid: it is from the future"));
         }
-        try {
-            return snapshots
+        CompletionStage<Found> found;
+        // The first page has counted the objects, so the others need not read them all.
+        if (onePage && token != null && (selection.selective() || token.remaining() > 0)) {
+            ResourceKey after = new ResourceKey(selection.place().resource(), token.namespace(), token.name());
+            found = snapshots
+                    .after(selection, revision, after, (int) parameters.limit() + 1)
+                    .thenApply(objects -> new Found(revision, token.since(), objects, token.remaining()));
+        } else {
+            found = snapshots
                     .at(selection.everything(), revision)
                     .thenApplyAsync(
-                            objects -> new Found(revision, since(token), after(token, objects, selection), true),
+                            objects -> Found.all(revision, since(token), after(token, objects, selection)),
                             dependencies.workers());
-        } catch (ApiException e) {
-            return e.code() == GONE
-                    ? CompletableFuture.supplyAsync(
-                            () -> past(parameters, selection, revision, token), dependencies.workers())
-                    : CompletableFuture.failedFuture(e);
         }
+        return found.exceptionallyCompose(
+                failure -> Failures.cause(failure) instanceof ApiException refusal && refusal.code() == GONE
+                        ? CompletableFuture.supplyAsync(
+                                () -> past(parameters, selection, revision, token), dependencies.workers())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** The journal's history is longer than the feed's. */
@@ -130,7 +157,8 @@ public final class ListVerb implements AnsweringVerb {
                     revision,
                     most,
                     key -> token == null || token.precedes(key));
-            return new Found(revision, since(token), objects, false);
+            return new Found(
+                    revision, since(token), objects, token == null ? ContinueToken.UNCOUNTED : token.remaining());
         } catch (ApiException e) {
             if (e.code() != GONE) {
                 throw e;
@@ -168,13 +196,16 @@ public final class ListVerb implements AnsweringVerb {
         int limit = (int) parameters.limit();
         List<StoredObject> objects = listing.objects().subList(0, limit);
         StoredObject last = objects.getLast();
+        boolean known = listing.count() > limit && !selection.selective();
+        long remaining = known ? listing.count() - limit : ContinueToken.UNCOUNTED;
         String token = new ContinueToken(
                         listing.revision(),
                         listing.since(),
                         last.key().namespace(),
-                        last.key().name())
+                        last.key().name(),
+                        remaining)
                 .encode();
-        boolean known = listing.counted() && !selection.selective();
-        return new Page(listing.revision(), objects, token, known ? (long) size - limit : null);
+
+        return new Page(listing.revision(), objects, token, known ? remaining : null);
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.apiserver.watch;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.render.ResponseSerializer;
+import dev.troupe.httpserver.Body;
 import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.feed.Change;
@@ -58,7 +59,7 @@ final class WatchStream {
     /** Starts the timers. */
     void open(long timeoutSeconds, WatchSettings settings) {
         // Sending the existing objects counts as a request, but a slow client must not occupy the place for long.
-        requestContext.turn().answer(0, requestContext.turn()::over);
+        requestContext.turn().answer(Body.of(new byte[0]), requestContext.turn()::over);
         requestContext.turn().answered(); // the client's speed determines the server's
         Vertx vertx = context.owner();
         endTimer = vertx.setTimer(timeoutSeconds * MILLIS, timer -> farewell());

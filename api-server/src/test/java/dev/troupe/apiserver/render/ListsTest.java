@@ -8,8 +8,10 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.httpserver.Body;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +35,17 @@ class ListsTest {
         objects.forEach(object -> expected.withArray("items").add(object.tree()));
         assertThat(Json.read(list)).isEqualTo(expected);
         assertThat(list).endsWith((byte) ']', (byte) '}');
+    }
+
+    @Test
+    void aLongListHoldsOnlyAPartOfItsText() {
+        Page page = new Page(12, Collections.nCopies(100_000, configMap(1, 3000)), "", null);
+        byte[] text = new byte[3000];
+
+        assertThat(List.of(
+                        Lists.writeStored(Lists.head("v1", "ConfigMapList", page), page, EmptyParts.NONE, true),
+                        Lists.write(Lists.head("v1", "ConfigMapList", page), page, object -> text)))
+                .allMatch(body -> body.length() > 300_000_000 && body.held() < 50_000_000);
     }
 
     private static StoredObject configMap(int number, int bytes) {

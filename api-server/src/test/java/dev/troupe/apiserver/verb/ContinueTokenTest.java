@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ContinueTokenTest {
-    private final ContinueToken token = new ContinueToken(7, 1000, "b", "m");
+    private final ContinueToken token = new ContinueToken(7, 1000, "b", "m", 3);
 
     @Test
     void survivesTheTrip() {

@@ -10,11 +10,19 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends a body. It asks for each chunk when the socket has taken the one before. */
 final class BodyTransfer {
     /** After so many, the other connections of the event loop have their turn. */
     private static final int CHUNKS_AT_ONCE = 16;
+
+    /** Or after this time, for chunks that are converted. */
+    private static final long NANOS_AT_ONCE = 2_000_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BodyTransfer.class);
 
     private final ContextInternal context;
     private final HttpServerResponse response;
@@ -39,7 +47,7 @@ final class BodyTransfer {
         byte[] first = chunks.next();
         if (chunks.hasNext()) {
             response.putHeader(HttpHeaders.CONTENT_LENGTH, Long.toString(body.length()));
-            transfer.sendLater(first);
+            transfer.sendLater(() -> first);
         } else {
             transfer.send(first);
         }
@@ -48,10 +56,11 @@ final class BodyTransfer {
     /** Sends what the socket takes at once. */
     private void send(byte[] first) {
         byte[] chunk = first;
+        long began = System.nanoTime();
         for (int sent = 1; chunks.hasNext(); sent++) {
             Future<Void> written = response.write(uncopied(chunk));
-            if (!written.succeeded() || sent == CHUNKS_AT_ONCE) {
-                written.onComplete(done -> sendLater(chunks.next()), failure -> turn.over());
+            if (!written.succeeded() || sent == CHUNKS_AT_ONCE || System.nanoTime() - began > NANOS_AT_ONCE) {
+                written.onComplete(done -> sendLater(chunks::next), failure -> turn.over());
                 turn.answered();
                 return;
             }
@@ -62,12 +71,18 @@ final class BodyTransfer {
     }
 
     /** Netty reads its sockets before a scheduled task. With other tasks, it reads nothing for up to a second. */
-    private void sendLater(byte[] chunk) {
+    private void sendLater(Supplier<byte[]> chunk) {
         Runnable task = () -> {
             if (response.closed() || response.ended()) {
                 turn.over();
-            } else {
-                send(chunk);
+                return;
+            }
+            try {
+                send(chunk.get());
+            } catch (RuntimeException e) {
+                LOG.error("cannot create the rest of a response", e);
+                turn.over();
+                response.reset();
             }
         };
         var _ = context.nettyEventLoop().schedule(() -> context.dispatch(task), 0, TimeUnit.NANOSECONDS);

@@ -8,6 +8,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.codec.ProtobufEncoder;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,9 @@ enum JsonFormat {
     PRETTY,
     YAML,
     PROTOBUF;
+
+    /** A shorter list is converted at once, and sent as one chunk. */
+    private static final int LONG_LIST_BYTES = 128 * 1024;
 
     private static final ProtobufEncoder PROTOBUF_ENCODER = new ProtobufEncoder();
     private static final ObjectWriter INDENTED = Json.mapper().writerWithDefaultPrettyPrinter();
@@ -73,11 +77,43 @@ enum JsonFormat {
             case COMPACT -> answer;
             case PRETTY -> answer.withBody(answer.contentType(), Reformatting.of(answer.content(), INDENTED));
             case PROTOBUF -> {
-                byte[] encoded = PROTOBUF_ENCODER.encode(answer.body());
+                Body encoded = protobuf(answer.content());
                 // Types without protobuf encoding, such as the server's version, are sent as JSON.
-                yield encoded == null ? answer : answer.withBody(ProtobufEncoder.MEDIA_TYPE, Body.of(encoded));
+                yield encoded == null ? answer : answer.withBody(ProtobufEncoder.MEDIA_TYPE, encoded);
             }
             case YAML -> answer.withBody(YAML_TYPE, Reformatting.of(answer.content(), YAML_MAPPER.writer()));
+        };
+    }
+
+    /** Whether {@link #apply} would keep an event loop from its other requests. */
+    boolean isSlowFor(Answer answer) {
+        return this != COMPACT && answer.content().length() > Body.KEPT_BYTES;
+    }
+
+    private static @Nullable Body protobuf(Body json) {
+        if (!(json instanceof JsonList list) || json.length() < LONG_LIST_BYTES) {
+            byte[] encoded = PROTOBUF_ENCODER.encode(json.bytes());
+            return encoded == null ? null : Body.of(encoded);
+        }
+        ProtobufEncoder.Parts parts = PROTOBUF_ENCODER.inParts(list.withoutItems());
+        if (parts == null) {
+            return null;
+        }
+        Body items = Body.measured(() -> encoded(list.batches(), parts), json);
+        return StreamedBody.after(parts.start(items.length()), items);
+    }
+
+    private static Iterator<byte[]> encoded(Iterator<byte[]> batches, ProtobufEncoder.Parts parts) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return batches.hasNext();
+            }
+
+            @Override
+            public byte[] next() {
+                return parts.fields(batches.next());
+            }
         };
     }
 }

@@ -10,10 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.Iterator;
-import java.util.List;
+import java.util.NoSuchElementException;
 
 /** Writes JSON in another format. It builds no tree, which for a long list would be many times as large as the text. */
 final class Reformatting {
@@ -22,22 +21,49 @@ final class Reformatting {
     private Reformatting() {}
 
     static Body of(Body json, ObjectWriter format) {
-        List<byte[]> chunks = new ArrayList<>();
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try (JsonParser in = Json.mapper().createParser(stream(json.iterator()));
-                JsonGenerator out = format.createGenerator(text)) {
-            while (in.nextToken() != null) {
-                if (text.size() >= CHUNK_BYTES) {
-                    chunks.add(text.toByteArray());
-                    text.reset();
-                }
-                out.copyCurrentEventExact(in);
+        return Body.measured(() -> new Chunks(json, format), json);
+    }
+
+    /** Reads as much of the JSON as the next chunk needs. It has only memory, so nobody need close it. */
+    private static final class Chunks implements Iterator<byte[]> {
+        private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        private final JsonParser in;
+        private final JsonGenerator out;
+
+        Chunks(Body json, ObjectWriter format) {
+            try {
+                in = Json.mapper().createParser(stream(json.iterator()));
+                out = format.createGenerator(text);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
-        chunks.add(text.toByteArray());
-        return Body.of(chunks);
+
+        @Override
+        public boolean hasNext() {
+            return !out.isClosed();
+        }
+
+        @Override
+        public byte[] next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            text.reset();
+            try {
+                while (hasNext() && text.size() < CHUNK_BYTES) {
+                    if (in.nextToken() == null) {
+                        in.close();
+                        out.close();
+                    } else {
+                        out.copyCurrentEventExact(in);
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return text.toByteArray();
+        }
     }
 
     private static InputStream stream(Iterator<byte[]> chunks) {

@@ -166,8 +166,12 @@ public final class RequestContext {
         return sent == null || sent.isEmpty() ? UUID.randomUUID().toString() : sent;
     }
 
-    /** Formats the response on the caller's thread, since that may take long, and sends it on the event loop. */
+    /** Formats the response on the caller's thread, a long one never on an event loop, and sends it on the event loop. */
     public void send(Answer answer) {
+        if (presentation.isSlowFor(answer) && Context.isOnEventLoopThread()) {
+            Thread.startVirtualThread(() -> send(answer));
+            return;
+        }
         Answer plain = answer;
         Answer shown;
         try {
@@ -188,7 +192,7 @@ public final class RequestContext {
 
     /** Reports the response to the audit log, and then sends it. */
     private void conclude(Answer plain, Answer shown) {
-        if (!isOver() && !turn.answer(shown.content().length(), this::breakOff)) {
+        if (!isOver() && !turn.answer(shown.content(), this::breakOff)) {
             Answer busy = Answer.refusal(Turn.BUSY);
             conclude(busy, busy);
             return;

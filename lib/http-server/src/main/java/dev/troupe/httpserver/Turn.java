@@ -26,7 +26,7 @@ public interface Turn {
         public void received() {}
 
         @Override
-        public boolean answer(long bytes, Runnable late) {
+        public boolean answer(Body body, Runnable late) {
             return true;
         }
 
@@ -54,7 +54,7 @@ public interface Turn {
      *
      * @param late runs, on any thread, if the client does not read it in time
      */
-    boolean answer(long bytes, Runnable late);
+    boolean answer(Body body, Runnable late);
 
     /** The rest depends on others: the client reads a complete response, or another server creates it. May be repeated. */
     void answered();

@@ -1,5 +1,6 @@
 package dev.troupe.api.codec;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Writes protobuf. The length before a nested message is inserted when the message is complete. */
@@ -44,6 +45,24 @@ final class ProtobufBuffer {
         raw(from, start, length);
     }
 
+    /** Adds a text in UTF-8. Most are ASCII, and need no copy in between. */
+    void text(int field, char[] from, int start, int length) {
+        int before = size;
+        varint((long) field << TAG_TYPE_BITS | LENGTH_DELIMITED);
+        varint(length);
+        reserve(length);
+        int all = 0;
+        for (int i = 0; i < length; i++) {
+            all |= from[start + i];
+            bytes[size + i] = (byte) from[start + i];
+        }
+        size += length;
+        if (all > LOW) {
+            size = before;
+            bytes(field, new String(from, start, length).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
     /** Adds a nested message that was written separately. */
     void message(int field, ProtobufBuffer message) {
         bytes(field, message.bytes, 0, message.size);
@@ -60,17 +79,22 @@ final class ProtobufBuffer {
      * @param start the result of {@link #open}
      */
     void close(int start) {
+        close(start, 0);
+    }
+
+    /** @param following the bytes of the message that come after this buffer */
+    void close(int start, long following) {
         int length = size - start;
-        if (length > LOW) {
+        if (length + following > LOW) {
             // One byte was reserved for the length; if it needs more, the message is moved.
-            int more = lengthOf(length) - 1;
+            int more = lengthOf(length + following) - 1;
             reserve(more);
             System.arraycopy(bytes, start, bytes, start + more, length);
             size = start - 1;
-            varint(length);
+            varint(length + following);
             size += length;
         } else {
-            bytes[start - 1] = (byte) length;
+            bytes[start - 1] = (byte) (length + following);
         }
     }
 
@@ -88,9 +112,9 @@ final class ProtobufBuffer {
         return Arrays.copyOf(bytes, size);
     }
 
-    private static int lengthOf(int value) {
+    private static int lengthOf(long value) {
         int length = 1;
-        for (int rest = value >>> VARINT_BITS; rest != 0; rest >>>= VARINT_BITS) {
+        for (long rest = value >>> VARINT_BITS; rest != 0; rest >>>= VARINT_BITS) {
             length++;
         }
         return length;

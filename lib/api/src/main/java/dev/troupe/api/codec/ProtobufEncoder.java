@@ -60,13 +60,71 @@ public final class ProtobufEncoder {
      * @return null if it cannot be encoded in protobuf
      */
     public byte @Nullable [] encode(byte[] json) {
-        try (JsonParser head = Json.mapper().createParser(json)) {
+        Parts whole = inParts(json);
+        return whole == null ? null : whole.start(0);
+    }
+
+    /**
+     * For an object that is too long to be encoded at once.
+     *
+     * @param first a JSON object with its first fields, as for {@link #encode}
+     * @return null if it cannot be encoded in protobuf
+     */
+    public @Nullable Parts inParts(byte[] first) {
+        try (JsonParser head = Json.mapper().createParser(first)) {
             TypeMeta meta = head(head);
             TypeSchema type = types.computeIfAbsent(meta, m -> Optional.ofNullable(find(m)))
                     .orElse(null);
-            return type == null ? null : encode(json, meta, type);
+            return type == null ? null : new Parts(first, meta, type);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Encodes one object as its {@link #start}, followed by any number of {@link #fields}. */
+    public static final class Parts {
+        private final byte[] first;
+        private final TypeMeta meta;
+        private final TypeSchema type;
+
+        private Parts(byte[] first, TypeMeta meta, TypeSchema type) {
+            this.first = first;
+            this.meta = meta;
+            this.type = type;
+        }
+
+        /**
+         * The envelope and the first fields.
+         *
+         * @param following the length of the other parts in bytes
+         */
+        public byte[] start(long following) {
+            ProtobufBuffer out = new ProtobufBuffer(first.length + ENVELOPE_BYTES);
+            out.raw(ProtobufBody.MAGIC, 0, ProtobufBody.MAGIC.length);
+            int start = out.open(TYPE_META);
+            out.bytes(API_VERSION, utf8(meta.apiVersion()));
+            out.bytes(KIND, utf8(meta.kind()));
+            out.close(start);
+            start = out.open(RAW);
+            write(first, out);
+            out.close(start, following);
+            return out.toBytes();
+        }
+
+        /** @param json an object with further fields; an array continues that of the part before */
+        public byte[] fields(byte[] json) {
+            ProtobufBuffer out = new ProtobufBuffer(json.length);
+            write(json, out);
+            return out.toBytes();
+        }
+
+        private void write(byte[] json, ProtobufBuffer out) {
+            try (JsonParser in = Json.mapper().createParser(json)) {
+                in.nextToken();
+                new ProtobufWriter(json, in).message(type, out);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
@@ -84,22 +142,6 @@ public final class ProtobufEncoder {
             frame[i] = (byte) (length >>> ((Integer.BYTES - 1 - i) * Byte.SIZE));
         }
         return frame;
-    }
-
-    private static byte[] encode(byte[] json, TypeMeta meta, TypeSchema type) throws IOException {
-        ProtobufBuffer out = new ProtobufBuffer(json.length + ENVELOPE_BYTES);
-        out.raw(ProtobufBody.MAGIC, 0, ProtobufBody.MAGIC.length);
-        int start = out.open(TYPE_META);
-        out.bytes(API_VERSION, utf8(meta.apiVersion()));
-        out.bytes(KIND, utf8(meta.kind()));
-        out.close(start);
-        start = out.open(RAW);
-        try (JsonParser in = Json.mapper().createParser(json)) {
-            in.nextToken();
-            new ProtobufWriter(json, in).message(type, out);
-        }
-        out.close(start);
-        return out.toBytes();
     }
 
     /** Stops reading when both fields are known. */

@@ -7,7 +7,9 @@ import dev.troupe.api.schema.TypeSchema;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +26,7 @@ final class ProtobufWriter {
     private static final int CONTENT = 1;
 
     private static final int INLINE_BYTES = 64;
+    private static final String USUAL_TIME = "0000-00-00T00:00:00Z";
 
     private final byte[] json;
     private final JsonParser in;
@@ -118,7 +121,13 @@ final class ProtobufWriter {
                 }
                 out.close(start);
             }
-            case STRING -> out.bytes(number, utf8(text()));
+            case STRING -> {
+                if (in.currentToken() == JsonToken.VALUE_STRING) {
+                    out.text(number, in.getTextCharacters(), in.getTextOffset(), in.getTextLength());
+                } else {
+                    out.bytes(number, utf8(text()));
+                }
+            }
             case INTEGER -> out.number(number, in.getValueAsLong());
             case NUMBER -> out.real(number, in.getValueAsDouble());
             case BOOLEAN -> out.number(number, in.getValueAsBoolean() ? 1 : 0);
@@ -195,7 +204,31 @@ final class ProtobufWriter {
     }
 
     private static @Nullable Instant time(String text) {
-        return text.isEmpty() ? null : OffsetDateTime.parse(text).toInstant();
+        if (!isUsualTime(text)) {
+            return text.isEmpty() ? null : OffsetDateTime.parse(text).toInstant();
+        }
+        return LocalDateTime.of(
+                        digits(text, 0, 4),
+                        digits(text, 5, 7),
+                        digits(text, 8, 10),
+                        digits(text, 11, 13),
+                        digits(text, 14, 16),
+                        digits(text, 17, 19))
+                .toInstant(ZoneOffset.UTC);
+    }
+
+    /** A pod has a dozen times, and the JDK's parser is slow. */
+    private static boolean isUsualTime(String text) {
+        boolean usual = text.length() == USUAL_TIME.length();
+        for (int i = 0; usual && i < text.length(); i++) {
+            char found = text.charAt(i);
+            usual = USUAL_TIME.charAt(i) == '0' ? found >= '0' && found <= '9' : found == USUAL_TIME.charAt(i);
+        }
+        return usual;
+    }
+
+    private static int digits(String text, int start, int end) {
+        return Integer.parseInt(text, start, end, 10);
     }
 
     private String text() throws IOException {

@@ -176,6 +176,33 @@ public record StoredObject(
         return at + end - start;
     }
 
+    /** The JSON text of the metadata of {@link #tree()}, without parsing. */
+    public byte[] metadataJson() {
+        int start = metadataStart() - 1;
+        int end = closingBrace(start);
+        byte[] last =
+                (revision > 0 ? ",\"resourceVersion\":\"" + revision + "\"}" : "}").getBytes(StandardCharsets.UTF_8);
+        byte[] text = new byte[end - start + last.length];
+        append(last, 0, last.length, text, append(body, start, end, text, 0));
+        return text;
+    }
+
+    private int closingBrace(int opening) {
+        int depth = 0;
+        for (int at = opening; ; at++) {
+            if (body[at] == '"') {
+                at++;
+                while (body[at] != '"') {
+                    at += body[at] == '\\' ? 2 : 1;
+                }
+            } else if (body[at] == '{') {
+                depth++;
+            } else if (body[at] == '}' && --depth == 0) {
+                return at;
+            }
+        }
+    }
+
     /** The number of the revision's digits. */
     private int digits() {
         int digits = 1;
