@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the machines that this node cannot reach while the control plane cannot take their pods out of Services. As long
  * as the control plane answers, no machine is added. A machine stays unreachable until it answers or its Node is gone.
+ *
+ * <p>Every node does this, so a large cluster takes turns: each check probes a share of the machines, and only the first
+ * check of a round asks the control plane.
  */
 public final class Reachability {
     /** The pause between two calls of {@link #check}. */
@@ -32,6 +35,9 @@ public final class Reachability {
     private static final FailureLog FAILURES = new FailureLog(LOG, "load-balancer");
     private static final long ANSWER_MILLIS = 1000;
 
+    /** The most machines in the share of one check. */
+    private static final int SHARE = 64;
+
     private final NodeLease lease;
     private final Supplier<CompletionStage<Long>> committedHead;
     private final Predicate<PeerMachine> probe;
@@ -39,6 +45,10 @@ public final class Reachability {
     private Consumer<List<PeerMachine>> machinesListener = _ -> {};
     private volatile List<PeerMachine> others = List.of();
     private volatile Set<PeerMachine> unreachable = Set.of();
+
+    // Only for the caller of check.
+    private int turn;
+    private boolean databaseAnswered = true;
 
     /**
      * @param committedHead reads the latest revision from the database, or from a control node
@@ -72,13 +82,20 @@ public final class Reachability {
         listener.accept(unreachable);
     }
 
-    /** Probes the machines that are in doubt, all at once. Blocks; one caller at a time. */
+    /** Probes the machines of the next share that are in doubt, all at once. Blocks; one caller at a time. */
     public void check() {
         List<PeerMachine> all = others;
-        List<PeerMachine> inDoubt = all.isEmpty() || controlPlaneAnswers()
-                ? all.stream().filter(unreachable::contains).toList()
-                : all;
+        int from = turn * SHARE < all.size() ? turn * SHARE : 0;
+        turn = from / SHARE + 1;
+        List<PeerMachine> share = all.subList(from, Math.min(from + SHARE, all.size()));
+        List<PeerMachine> inDoubt = all.isEmpty() || controlPlaneAnswers(from == 0)
+                ? share.stream().filter(unreachable::contains).toList()
+                : share;
         Set<PeerMachine> silent = ConcurrentHashMap.newKeySet();
+        if (!unreachable.isEmpty()) {
+            all.stream().filter(unreachable::contains).forEach(silent::add);
+            share.forEach(silent::remove);
+        }
         try (ExecutorService probes = Executors.newVirtualThreadPerTaskExecutor()) {
             for (PeerMachine machine : inDoubt) {
                 probes.execute(() -> {
@@ -92,18 +109,23 @@ public final class Reachability {
     }
 
     /** The lease proves a majority of control nodes, and the head their database. */
-    private boolean controlPlaneAnswers() {
-        return lease.valid()
-                && committedHead
-                        .get()
-                        .thenApply(_ -> true)
-                        .toCompletableFuture()
-                        .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                        .exceptionally(failure -> {
-                            FAILURES.warn("reach", "the control plane", failure);
-                            return false;
-                        })
-                        .join();
+    private boolean controlPlaneAnswers(boolean newRound) {
+        if (!lease.valid()) {
+            return false;
+        }
+        if (newRound) {
+            databaseAnswered = committedHead
+                    .get()
+                    .thenApply(_ -> true)
+                    .toCompletableFuture()
+                    .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                    .exceptionally(failure -> {
+                        FAILURES.warn("reach", "the control plane", failure);
+                        return false;
+                    })
+                    .join();
+        }
+        return databaseAnswered;
     }
 
     private synchronized void publish(Set<PeerMachine> silent) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +58,39 @@ class ReachabilityTest {
     void controlNodesWithoutTheirDatabaseDoNotAnswer() {
         head = new CompletableFuture<>();
         assertThat(check()).containsExactly(SECOND);
+    }
+
+    @Test
+    void aLargeClusterIsProbedInTurnsAndAsksTheControlPlaneOnceARound() {
+        List<PeerMachine> machines = IntStream.rangeClosed(1, 150)
+                .mapToObj(ReachabilityTest::machine)
+                .toList();
+        poweredOff.add(machine(150));
+        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger probed = new AtomicInteger();
+        Reachability large = new Reachability(
+                () -> leased,
+                () -> CompletableFuture.completedFuture((long) asked.incrementAndGet()),
+                machine -> probed.incrementAndGet() > 0 && !poweredOff.contains(machine));
+        large.follow(getClass(), found -> unreachable = found);
+        large.use(machines);
+
+        IntStream.range(0, 6).forEach(_ -> large.check());
+        assertThat(asked).hasValue(2);
+        assertThat(probed).hasValue(0);
+
+        leased = false;
+        large.check();
+        assertThat(probed).hasValue(64);
+        assertThat(unreachable).containsExactly(SECOND);
+        large.check();
+        large.check();
+        assertThat(probed).hasValue(150);
+        assertThat(unreachable).containsExactlyInAnyOrder(SECOND, machine(150));
+
+        poweredOff.clear();
+        large.check();
+        assertThat(unreachable).containsExactly(machine(150));
     }
 
     @Test

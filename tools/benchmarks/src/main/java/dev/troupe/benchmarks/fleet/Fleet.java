@@ -70,6 +70,7 @@ public final class Fleet implements AutoCloseable {
 
     /** Lets further workers join, and starts them. */
     public void growTo(int workers) throws IOException, InterruptedException {
+        sum(Question.EXPECT, Json.object().put("workers", workers));
         for (; joined < workers; joined++) {
             String name = JoinedWorker.name(joined);
             boolean dies = joined % GROUP < DOOMED_OF_A_GROUP;

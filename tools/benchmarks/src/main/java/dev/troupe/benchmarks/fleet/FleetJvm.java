@@ -40,6 +40,8 @@ final class FleetJvm implements AutoCloseable {
 
     /** What a number is asked for. */
     enum Question {
+        /** Tells the size of the cluster; the number of workers. */
+        EXPECT,
         /** Starts a worker; the number of workers. */
         START,
         /** Workers that have registered. */

@@ -2,9 +2,11 @@ package dev.troupe.benchmarks.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.pki.Identity;
+import dev.troupe.service.plan.PeerMachine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,14 +14,18 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A JVM of workers. It answers each line of {@link FleetJvm} with a number, and ends with its input. */
 public final class FleetMain {
+    private static final IpAddress NOWHERE = IpAddress.parse("192.0.2.1");
+
     private final List<FleetWorker> workers = new ArrayList<>();
     private final FleetWorker.Shared shared;
+    private List<PeerMachine> others = List.of();
 
     private FleetMain(FleetWorker.Shared shared) {
         this.shared = shared;
@@ -56,8 +62,16 @@ public final class FleetMain {
 
     private long answer(JsonNode question) {
         return switch (FleetJvm.Question.valueOf(Json.text(question, FleetJvm.QUESTION))) {
+            case EXPECT -> {
+                PeerMachine any = new PeerMachine("any", NOWHERE, NOWHERE);
+                others =
+                        List.copyOf(Collections.nCopies(question.path("workers").asInt(), any));
+                workers.forEach(worker -> worker.use(others));
+                yield workers.size();
+            }
             case START -> {
                 workers.add(new FleetWorker(JoinedWorker.read(question), shared));
+                workers.getLast().use(others);
                 yield workers.size();
             }
             case REGISTERED ->

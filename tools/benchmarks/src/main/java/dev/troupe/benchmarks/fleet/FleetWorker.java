@@ -16,6 +16,8 @@ import dev.troupe.node.remote.WorkerLease;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.resource.event.ObjectEventRecorder;
+import dev.troupe.service.Reachability;
+import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.storage.SimulatedVolumes;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -40,6 +42,7 @@ final class FleetWorker {
 
     private final ControlPlaneClient control;
     private final SimulatedRuntime runtime;
+    private final Reachability reachability;
     private final CompletableFuture<Long> ready = new CompletableFuture<>();
 
     /** What the workers of a JVM share. */
@@ -79,6 +82,25 @@ final class FleetWorker {
                 Thread::startVirtualThread,
                 ready);
         shared.system().systemActorOf(NodeAgentSupervisor.create(parts), name, Props.empty());
+        reachability = new Reachability(lease, control.feed()::catchUp, _ -> true);
+        Thread.startVirtualThread(this::checkControlPlane);
+    }
+
+    /** The Service proxy of a real worker sends these requests. */
+    private void checkControlPlane() {
+        try {
+            while (true) {
+                Thread.sleep(Reachability.INTERVAL);
+                reachability.check();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Their number decides how often it checks the control plane. */
+    void use(List<PeerMachine> others) {
+        reachability.use(others);
     }
 
     private static NodeAgentSettings settings(JoinedWorker joined, Path folder, Config config) {
