@@ -217,25 +217,7 @@ public record StoredObject(
      * or a value is absent.
      */
     public boolean mentions(String text) {
-        int length = text.length();
-        long letters = 0;
-        for (int i = 0; i < length; i++) {
-            letters |= 1L << text.charAt(i);
-        }
-        // Without a copy of the body, because several filters ask at each change of a pod.
-        for (int start = 0; start + length <= body.length; start++) {
-            int at = length - 1;
-            while (at >= 0 && body[start + at] == text.charAt(at)) {
-                at--;
-            }
-            if (at < 0) {
-                return true;
-            }
-            if ((letters & 1L << body[start + at]) == 0) {
-                start += at; // no match includes a character that the text lacks
-            }
-        }
-        return false;
+        return new String(body, StandardCharsets.ISO_8859_1).contains(text);
     }
 
     /** The tree without the resourceVersion. All readers share it, so none may change it or add its parts to other trees. */

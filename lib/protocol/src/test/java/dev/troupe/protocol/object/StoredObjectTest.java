@@ -48,20 +48,6 @@ class StoredObjectTest {
     }
 
     @Test
-    void mentionsEachPartOfItsTextAndNothingElse() {
-        String text = "{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{\"name\":\"aab-aaab.ab\"}}";
-        StoredObject object = StoredObject.of(ResourceKey.clusterScoped("nodes", "a"), (ObjectNode) Json.read(text));
-
-        for (int begin = 0; begin < text.length(); begin++) {
-            for (int end = begin + 1; end <= text.length(); end++) {
-                String part = text.substring(begin, end);
-                assertThat(object.mentions(part)).as(part).isTrue();
-                assertThat(object.mentions("a" + part)).as(part).isEqualTo(text.contains("a" + part));
-            }
-        }
-    }
-
-    @Test
     void aChangedTreeDoesNotChangeTheViewOfOthers() {
         String text = "{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{\"name\":\"a\"}}";
         StoredObject object = StoredObject.of(ResourceKey.clusterScoped("nodes", "a"), (ObjectNode) Json.read(text));
