@@ -1,5 +1,10 @@
 package dev.troupe.node;
 
+import java.util.WeakHashMap;
+import java.util.Collections;
+import java.util.Map;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -13,7 +18,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a pod's ConfigMaps, Secrets, Services and RuntimeClass in this node's view of the cluster. */
-record FeedObjectLookup(ChangeFeed feed) implements ObjectLookup {
+final class FeedObjectLookup implements ObjectLookup {
+    private final ChangeFeed feed;
+
+    /** Each container needs all Services of its namespace. They are parsed once, and kept as long as the feed has their text. */
+    private final Map<byte[], Service> parsed = Collections.synchronizedMap(new WeakHashMap<>());
+
+    FeedObjectLookup(ChangeFeed feed) {
+        this.feed = feed;
+    }
+
 
     @Override
     public @Nullable ConfigMap configMap(String namespace, String name) {
@@ -27,7 +41,7 @@ record FeedObjectLookup(ChangeFeed feed) implements ObjectLookup {
 
     @Override
     public @Nullable Service service(String namespace, String name) {
-        return find(Resources.SERVICES, namespace, name, Service.class);
+        return feed.find(new ResourceKey(Resources.SERVICES, namespace, name)).map(this::service).orElse(null);
     }
 
     @Override
@@ -40,8 +54,16 @@ record FeedObjectLookup(ChangeFeed feed) implements ObjectLookup {
     @Override
     public List<Service> services(String namespace) {
         return feed.list(FeedFilter.of(Resources.SERVICES).inNamespace(namespace)).objects().stream()
-                .map(object -> object.as(Service.class))
-                .toList();
+                .map(this::service).toList();
+    }
+
+    private Service service(StoredObject object) {
+        return parsed.computeIfAbsent(object.body(), text -> {
+            ObjectNode needed = Json.object();
+            needed.putObject("metadata").put("name", object.key().name());
+            needed.set("spec", object.tree().withObjectProperty("spec").retain("clusterIP", "ports"));
+            return Json.as(needed, Service.class);
+        });
     }
 
     private <T> @Nullable T find(String resource, String namespace, String name, Class<T> type) {

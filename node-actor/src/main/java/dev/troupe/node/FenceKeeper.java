@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import org.jspecify.annotations.Nullable;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -52,7 +53,8 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
     private final List<ChangeFeed.Subscription> subscriptions = new ArrayList<>();
     private final Cancellable shutdownTask;
     private final List<CompletableFuture<Done>> stopping = new ArrayList<>();
-    private String grant = "";
+    private @Nullable StoredObject lastSeen;
+private String grant = "";
 
     /** A grant that was given up must never be used again: its removal may be committed although the feed lacks it. */
     private String spent = "";
@@ -133,7 +135,8 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
 
     private void look(StoredObject own) {
         Instant now = parts.clock().instant();
-        String seen = RestartGrace.grant(own);
+        String seen = own.equals(lastSeen) ? grant : RestartGrace.grant(own);
+lastSeen = own;
         long lapsed = parts.lease().lapsedNanos();
         boolean valid = parts.lease().valid();
         if (!seen.equals(grant) || lapsed != lapsedNanos || !valid) {

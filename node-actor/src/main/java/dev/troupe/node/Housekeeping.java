@@ -1,5 +1,7 @@
 package dev.troupe.node;
 
+import java.util.stream.Collectors;
+import dev.troupe.protocol.feed.Extracts;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -53,7 +55,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private final Machine machine;
     private final StorageSettings settings;
     private final TimerScheduler<Command> timers;
-    private ImageGarbage garbage;
+    private final Extracts<List<String>> imagesOfPods;
+private ImageGarbage garbage;
     private DiskPressure pressure = DiskPressure.NONE;
     private @Nullable ImageCollection collection;
     private Instant nextRegular;
@@ -85,6 +88,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         this.machine = machine;
         this.settings = parts.settings().storage();
         this.timers = timers;
+this.imagesOfPods = new Extracts<>(parts.feed(), FeedFilter.of(Resources.PODS).onNode(parts.settings().name()), Housekeeping::images);
         this.garbage = ImageGarbage.begin(now());
         this.nextRegular = now().plus(REGULARLY);
         context.setLoggerName(Housekeeping.class);
@@ -242,23 +246,24 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     }
 
     /** The images of all pods on this node that have not ended, as the pods name them. */
-    private List<String> wanted() {
+    private Set<String> wanted() {
+        return imagesOfPods.all().stream().flatMap(List::stream).collect(Collectors.toSet());
+    }
+
+    private static List<String> images(StoredObject pod) {
         List<String> images = new ArrayList<>();
-        FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
-        for (StoredObject pod : parts.feed().list(ours).objects()) {
-            JsonNode tree = pod.tree();
-            if (!Pods.isTerminal(tree.at("/status/phase").asText())) {
-                for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
-                    tree.path("spec").path(list).forEach(container -> images.add(Json.text(container, "image")));
-                }
-                for (JsonNode volume : tree.path("spec").path("volumes")) {
-                    if (volume.has("image")) {
-                        images.add(Json.text(volume.path("image"), "reference"));
-                    }
+        JsonNode tree = pod.view();
+        if (!Pods.isTerminal(tree.at("/status/phase").asText())) {
+            for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
+                tree.path("spec").path(list).forEach(container -> images.add(Json.text(container, "image")));
+            }
+            for (JsonNode volume : tree.path("spec").path("volumes")) {
+                if (volume.has("image")) {
+                    images.add(Json.text(volume.path("image"), "reference"));
                 }
             }
         }
-        return images;
+        return List.copyOf(images);
     }
 
     private DiskSpace nodeSpace() {

@@ -1,5 +1,8 @@
 package dev.troupe.node;
 
+import dev.troupe.node.disk.FileSystems;
+import dev.troupe.node.disk.DiskSpace;
+import java.util.regex.Pattern;
 import dev.troupe.api.KubernetesVersion;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.eviction.EvictionSignal;
@@ -38,6 +41,8 @@ final class Machine {
     static final String AGENT_VERSION = KubernetesVersion.RELEASE + "-troupe";
 
     private static final int LONGEST_NUMBER = 32;
+private static final Pattern NO_DIGITS = Pattern.compile("[^0-9]+");
+private static final Pattern PROCESSES = Pattern.compile("^.*/(\\d+) .*$");
 
     private final NodeAgentSettings settings;
     private final Supplier<List<String>> addresses;
@@ -109,8 +114,11 @@ final class Machine {
 
     NodeFacts facts(String runtimeVersion, RuntimeStatus runtime) {
         try {
-            Files.createDirectories(settings.paths().state());
-            FileStore disk = Files.getFileStore(settings.paths().state());
+            if (!Files.isDirectory(settings.paths().state())) {
+                Files.createDirectories(settings.paths().state());
+            }
+            // A FileStore would read all mounts of the machine, of which each pod has several.
+            DiskSpace disk = FileSystems.space(settings.paths().state());
             return new NodeFacts(
                     settings.name(),
                     settings.name(),
@@ -122,7 +130,7 @@ final class Machine {
                             : Runtime.getRuntime().availableProcessors() * 1000L,
                     memoryBytes(),
                     hugePageBytes,
-                    disk.getTotalSpace(),
+                    disk.bytes(),
                     settings.maxPods(),
                     settings.reservedMilliCpu(),
                     settings.reservedMemoryBytes(),
@@ -193,8 +201,8 @@ final class Machine {
     }
 
     private Optional<EvictionRanking.Shortage> memoryShortage() {
-        Optional<EvictionRanking.Shortage> ofMachine = thresholds.observe(
-                EvictionSignal.MEMORY, meminfo("MemAvailable"), meminfo("MemTotal"), clock.instant());
+        String all = read(proc.resolve("meminfo"));
+Optional<EvictionRanking.Shortage> ofMachine = thresholds.observe(EvictionSignal.MEMORY, bytes(all, "MemAvailable"), bytes(all, "MemTotal"), clock.instant());
         return mostUrgent(Stream.concat(ofMachine.stream(), allocatableMemoryShortage().stream()));
     }
 
@@ -213,7 +221,7 @@ final class Machine {
     }
 
     private Optional<EvictionRanking.Shortage> pidShortage() {
-        String processes = read(proc.resolve("loadavg")).replaceAll("^.*/(\\d+) .*$", "$1");
+        String processes = PROCESSES.matcher(read(proc.resolve("loadavg"))).replaceAll("$1");
         long most = sysctl(proc.resolve("sys/kernel/pid_max"));
         return processes.isEmpty() || most == 0
                 ? Optional.empty()
@@ -259,10 +267,13 @@ final class Machine {
     }
 
     private long meminfo(String field) {
-        return read(proc.resolve("meminfo"))
-                .lines()
-                .filter(line -> line.startsWith(field + ":"))
-                .map(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
+        return bytes(read(proc.resolve("meminfo")), field);
+    }
+
+    private static long bytes(String meminfo, String field) {
+        String start = field + ":";
+        return meminfo.lines().filter(line -> line.startsWith(start))
+                .map(line -> Long.parseLong(NO_DIGITS.matcher(line).replaceAll("")) * 1024)
                 .findFirst()
                 .orElse(0L);
     }

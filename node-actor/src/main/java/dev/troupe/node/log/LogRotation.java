@@ -36,13 +36,14 @@ public final class LogRotation {
 
     /** Checks the log of a running container. Blocks while files are moved. */
     public CompletionStage<Void> check(String containerId, Path log, Instant now) {
-        Path moved = log.resolveSibling(log.getFileName() + "." + STAMP.format(now));
+        Path moved;
         try {
             if (!Files.isRegularFile(log) || Files.size(log) < maxBytes) {
                 return CompletableFuture.completedFuture(null);
             }
-            dropOldest(log);
-            Files.move(log, moved);
+            moved = log.resolveSibling(log.getFileName() + "." + STAMP.format(now));
+dropOldest(log);
+Files.move(log, moved);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

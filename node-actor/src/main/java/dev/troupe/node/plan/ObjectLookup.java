@@ -24,6 +24,6 @@ public interface ObjectLookup {
     @Nullable
     String runtimeHandler(String runtimeClass);
 
-    /** All of a namespace, by name. */
+    /** All of a namespace, by name. As with {@link #service}, only name, cluster IP and ports are set; do not change them. */
     List<Service> services(String namespace);
 }

@@ -20,7 +20,7 @@ public final class Extracts<T> {
     private final Function<StoredObject, T> extract;
     private volatile Map<ResourceKey, Extract<T>> known = Map.of();
 
-    private record Extract<T>(long revision, T value) {}
+    private record Extract<T>(StoredObject object, T value) {}
 
     public Extracts(ChangeFeed feed, FeedFilter filter, Function<StoredObject, T> extract) {
         this.feed = feed;
@@ -36,8 +36,8 @@ public final class Extracts<T> {
         List<T> values = new ArrayList<>(objects.size());
         for (StoredObject object : objects) {
             Extract<T> found = before.get(object.key());
-            if (found == null || found.revision() != object.revision()) {
-                found = new Extract<>(object.revision(), extract.apply(object));
+            if (found == null || !found.object().equals(object)) {
+                found = new Extract<>(object, extract.apply(object));
             }
             now.put(object.key(), found);
             values.add(found.value());
