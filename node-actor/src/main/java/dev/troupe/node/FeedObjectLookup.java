@@ -1,20 +1,20 @@
 package dev.troupe.node;
 
-import java.util.WeakHashMap;
-import java.util.Collections;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a pod's ConfigMaps, Secrets, Services and RuntimeClass in this node's view of the cluster. */
@@ -28,7 +28,6 @@ final class FeedObjectLookup implements ObjectLookup {
         this.feed = feed;
     }
 
-
     @Override
     public @Nullable ConfigMap configMap(String namespace, String name) {
         return find(Resources.CONFIG_MAPS, namespace, name, ConfigMap.class);
@@ -41,7 +40,9 @@ final class FeedObjectLookup implements ObjectLookup {
 
     @Override
     public @Nullable Service service(String namespace, String name) {
-        return feed.find(new ResourceKey(Resources.SERVICES, namespace, name)).map(this::service).orElse(null);
+        return feed.find(new ResourceKey(Resources.SERVICES, namespace, name))
+                .map(this::service)
+                .orElse(null);
     }
 
     @Override
@@ -54,7 +55,8 @@ final class FeedObjectLookup implements ObjectLookup {
     @Override
     public List<Service> services(String namespace) {
         return feed.list(FeedFilter.of(Resources.SERVICES).inNamespace(namespace)).objects().stream()
-                .map(this::service).toList();
+                .map(this::service)
+                .toList();
     }
 
     private Service service(StoredObject object) {

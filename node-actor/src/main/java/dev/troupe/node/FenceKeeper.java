@@ -1,6 +1,5 @@
 package dev.troupe.node;
 
-import org.jspecify.annotations.Nullable;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -31,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -54,7 +54,7 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
     private final Cancellable shutdownTask;
     private final List<CompletableFuture<Done>> stopping = new ArrayList<>();
     private @Nullable StoredObject lastSeen;
-private String grant = "";
+    private String grant = "";
 
     /** A grant that was given up must never be used again: its removal may be committed although the feed lacks it. */
     private String spent = "";
@@ -136,7 +136,7 @@ private String grant = "";
     private void look(StoredObject own) {
         Instant now = parts.clock().instant();
         String seen = own.equals(lastSeen) ? grant : RestartGrace.grant(own);
-lastSeen = own;
+        lastSeen = own;
         long lapsed = parts.lease().lapsedNanos();
         boolean valid = parts.lease().valid();
         if (!seen.equals(grant) || lapsed != lapsedNanos || !valid) {

@@ -1,7 +1,5 @@
 package dev.troupe.node;
 
-import java.util.stream.Collectors;
-import dev.troupe.protocol.feed.Extracts;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -22,6 +20,7 @@ import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.ImageFileSystem;
+import dev.troupe.protocol.feed.Extracts;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -56,7 +56,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private final StorageSettings settings;
     private final TimerScheduler<Command> timers;
     private final Extracts<List<String>> imagesOfPods;
-private ImageGarbage garbage;
+    private ImageGarbage garbage;
     private DiskPressure pressure = DiskPressure.NONE;
     private @Nullable ImageCollection collection;
     private Instant nextRegular;
@@ -88,7 +88,10 @@ private ImageGarbage garbage;
         this.machine = machine;
         this.settings = parts.settings().storage();
         this.timers = timers;
-this.imagesOfPods = new Extracts<>(parts.feed(), FeedFilter.of(Resources.PODS).onNode(parts.settings().name()), Housekeeping::images);
+        this.imagesOfPods = new Extracts<>(
+                parts.feed(),
+                FeedFilter.of(Resources.PODS).onNode(parts.settings().name()),
+                Housekeeping::images);
         this.garbage = ImageGarbage.begin(now());
         this.nextRegular = now().plus(REGULARLY);
         context.setLoggerName(Housekeeping.class);

@@ -1,9 +1,8 @@
 package dev.troupe.node;
 
-import dev.troupe.node.disk.FileSystems;
-import dev.troupe.node.disk.DiskSpace;
-import java.util.regex.Pattern;
 import dev.troupe.api.KubernetesVersion;
+import dev.troupe.node.disk.DiskSpace;
+import dev.troupe.node.disk.FileSystems;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.eviction.EvictionSignal;
 import dev.troupe.node.plan.eviction.ThresholdWatch;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -29,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -41,8 +40,8 @@ final class Machine {
     static final String AGENT_VERSION = KubernetesVersion.RELEASE + "-troupe";
 
     private static final int LONGEST_NUMBER = 32;
-private static final Pattern NO_DIGITS = Pattern.compile("[^0-9]+");
-private static final Pattern PROCESSES = Pattern.compile("^.*/(\\d+) .*$");
+    private static final Pattern NO_DIGITS = Pattern.compile("[^0-9]+");
+    private static final Pattern PROCESSES = Pattern.compile("^.*/(\\d+) .*$");
 
     private final NodeAgentSettings settings;
     private final Supplier<List<String>> addresses;
@@ -202,7 +201,8 @@ private static final Pattern PROCESSES = Pattern.compile("^.*/(\\d+) .*$");
 
     private Optional<EvictionRanking.Shortage> memoryShortage() {
         String all = read(proc.resolve("meminfo"));
-Optional<EvictionRanking.Shortage> ofMachine = thresholds.observe(EvictionSignal.MEMORY, bytes(all, "MemAvailable"), bytes(all, "MemTotal"), clock.instant());
+        Optional<EvictionRanking.Shortage> ofMachine = thresholds.observe(
+                EvictionSignal.MEMORY, bytes(all, "MemAvailable"), bytes(all, "MemTotal"), clock.instant());
         return mostUrgent(Stream.concat(ofMachine.stream(), allocatableMemoryShortage().stream()));
     }
 
@@ -272,7 +272,8 @@ Optional<EvictionRanking.Shortage> ofMachine = thresholds.observe(EvictionSignal
 
     private static long bytes(String meminfo, String field) {
         String start = field + ":";
-        return meminfo.lines().filter(line -> line.startsWith(start))
+        return meminfo.lines()
+                .filter(line -> line.startsWith(start))
                 .map(line -> Long.parseLong(NO_DIGITS.matcher(line).replaceAll("")) * 1024)
                 .findFirst()
                 .orElse(0L);

@@ -1,13 +1,14 @@
 package dev.troupe.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Json;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.Service;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
+import io.fabric8.kubernetes.api.model.Service;
+import org.junit.jupiter.api.Test;
 
 class FeedObjectLookupTest {
     private final InMemoryCluster cluster = new InMemoryCluster(new ManualClock());
@@ -23,7 +24,15 @@ class FeedObjectLookupTest {
         assertThat(first.getSpec().getClusterIP()).isEqualTo("10.96.0.7");
         assertThat(lookup.service("shop", "web")).isSameAs(first);
 
-        cluster.edit(new ResourceKey("services", "shop", "web"), tree -> tree.withObject("/spec/ports/0").put("port", 81));
-        assertThat(lookup.services("shop").getFirst().getSpec().getPorts().getFirst().getPort()).isEqualTo(81);
+        cluster.edit(
+                new ResourceKey("services", "shop", "web"),
+                tree -> tree.withObject("/spec/ports/0").put("port", 81));
+        assertThat(lookup.services("shop")
+                        .getFirst()
+                        .getSpec()
+                        .getPorts()
+                        .getFirst()
+                        .getPort())
+                .isEqualTo(81);
     }
 }

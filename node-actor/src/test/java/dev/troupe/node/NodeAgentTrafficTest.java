@@ -1,17 +1,18 @@
 package dev.troupe.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
+import dev.troupe.node.adapter.simulated.Behaviour;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.rbac.CallerClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.protocol.object.ObjectClient;
-import dev.troupe.protocol.object.UserInfo;
-import dev.troupe.rbac.CallerClient;
-import dev.troupe.node.adapter.simulated.Behaviour;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a pod costs the control plane. A thousand nodes multiply each further request. */
 class NodeAgentTrafficTest {
@@ -20,7 +21,7 @@ class NodeAgentTrafficTest {
     @Test
     void aPlainPodNeedsFewWrites(@TempDir Path folder) {
         try (AgentHarness agent = new AgentHarness(folder, Behaviour.IMMEDIATE)) {
-            
+
             ObjectClient cluster = new CallerClient(UserInfo.node(AgentHarness.NODE), agent.cluster);
             agent.writeFaults.replace("write", arguments -> {
                 WriteRequest write = (WriteRequest) arguments[0];

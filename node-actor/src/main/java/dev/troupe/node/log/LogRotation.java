@@ -42,8 +42,8 @@ public final class LogRotation {
                 return CompletableFuture.completedFuture(null);
             }
             moved = log.resolveSibling(log.getFileName() + "." + STAMP.format(now));
-dropOldest(log);
-Files.move(log, moved);
+            dropOldest(log);
+            Files.move(log, moved);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
