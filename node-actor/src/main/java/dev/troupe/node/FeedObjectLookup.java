@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class FeedObjectLookup implements ObjectLookup {
     private final ChangeFeed feed;
 
-    /** Each container needs all Services of its namespace. They are parsed once, and kept as long as the feed has their text. */
-    private final Map<byte[], Service> parsed = Collections.synchronizedMap(new WeakHashMap<>());
+    /** Each container needs all Services of its namespace. They are parsed once, and kept as long as the feed has them. */
+    private final Map<StoredObject, Service> parsed = Collections.synchronizedMap(new WeakHashMap<>());
 
     FeedObjectLookup(ChangeFeed feed) {
         this.feed = feed;
@@ -60,7 +60,7 @@ final class FeedObjectLookup implements ObjectLookup {
     }
 
     private Service service(StoredObject object) {
-        return parsed.computeIfAbsent(object.body(), text -> {
+        return parsed.computeIfAbsent(object, first -> {
             ObjectNode needed = Json.object();
             needed.putObject("metadata").put("name", object.key().name());
             needed.set("spec", object.tree().withObjectProperty("spec").retain("clusterIP", "ports"));
