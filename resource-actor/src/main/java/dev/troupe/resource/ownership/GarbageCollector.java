@@ -20,6 +20,7 @@ import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,6 +44,11 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     private static final String FOREGROUND = "foregroundDeletion";
     private static final String ORPHAN = "orphan";
 
+    /** Each change of a dependent makes its terminating owner look at all of them, so an owner of many pauses. */
+    private static final int MANY_DEPENDENTS = 500;
+
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
     private final ChangeFeed feed;
     private final ObjectWriter writer;
     private final Kinds kinds;
@@ -51,6 +57,7 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     private Map<String, KindDefinition> kindsByOwnerType = Map.of();
     private Collection<KindDefinition> known = List.of();
     private final Dependents dependents = new Dependents();
+    private final Set<ResourceKey> pausing = new HashSet<>();
     /** The deletion of an owner, for each dependent that it has left. */
     private final Map<ResourceKey, Cause> orphaned = new HashMap<>();
 
@@ -148,6 +155,11 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
         return object.header().owners().isEmpty() ? ReconcileResult.nothing() : checkOwners(object);
     }
 
+    @Override
+    public Duration pause(ResourceKey key) {
+        return pausing.remove(key) ? PAUSE : Duration.ZERO;
+    }
+
     /**
      * Deletes an object without remaining owners. If some remain, removes the references to the others, so that those
      * with foreground deletion do not wait for an object that another owner keeps.
@@ -225,6 +237,9 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
         }
         String uid = owner.header().uid();
         List<StoredObject> own = dependents.of(uid);
+        if (own.size() > MANY_DEPENDENTS) {
+            pausing.add(owner.key());
+        }
         if (orphans) {
             return own.isEmpty()
                     ? removeFinalizer(owner, ORPHAN)
