@@ -80,7 +80,7 @@ public final class FakeHistory implements ClusterHistory {
     @Override
     public void collection(
             long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each) {
-        FeedFilter keys = new FeedFilter(place.resource(), place.namespace(), place.name(), null, _ -> true);
+        FeedFilter keys = new FeedFilter(place.resource(), place.namespace(), place.name(), null, null, _ -> true);
         List<StoredObject> all = new ArrayList<>();
         state(revision, all::add);
         all.sort(Comparator.comparing(StoredObject::key));

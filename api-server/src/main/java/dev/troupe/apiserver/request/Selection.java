@@ -90,7 +90,7 @@ public record Selection(FeedFilter place, boolean selective, UnaryOperator<List<
 
     /** The same collection without selectors. */
     public FeedFilter everything() {
-        return new FeedFilter(place.resource(), place.namespace(), null, null, object -> true);
+        return new FeedFilter(place.resource(), place.namespace(), null, null, null, object -> true);
     }
 
     /** Adds the name or node that the selector requires to the feed's filter. */

@@ -1,11 +1,15 @@
 package dev.troupe.persistence.feed;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -16,18 +20,19 @@ final class ObjectTable {
     /** Sorts before every name. */
     private static final String LOWEST = "\0";
 
+    /** The resources that controllers look for. Others, such as ConfigMaps, would only pay for the index. */
+    private static final Set<String> CONTROLLED =
+            Set.of(Resources.PODS, Resources.REPLICA_SETS, Resources.JOBS, Resources.CONTROLLER_REVISIONS);
+
     private final ConcurrentHashMap<String, ConcurrentSkipListMap<ResourceKey, StoredObject>> byResource =
             new ConcurrentHashMap<>();
 
-    /** Once more those that name a node. */
-    private final ConcurrentHashMap<OnNode, ConcurrentSkipListMap<ResourceKey, StoredObject>> byNode =
-            new ConcurrentHashMap<>();
+    private final ObjectGroups byNode = new ObjectGroups(object ->
+            object.header().nodeName().isEmpty() ? null : object.header().nodeName());
 
-    private record OnNode(String resource, String node) {
-        static OnNode of(StoredObject object) {
-            return new OnNode(object.key().resource(), object.header().nodeName());
-        }
-    }
+    /** Orphans are the group of the empty uid. */
+    private final ObjectGroups byController = new ObjectGroups(object ->
+            CONTROLLED.contains(object.key().resource()) ? object.header().controllerUid() : null);
 
     @Nullable
     StoredObject find(ResourceKey key) {
@@ -44,23 +49,10 @@ final class ObjectTable {
                 .put(object.key(), object);
         if (previous == null) {
             FeedMetrics.OBJECTS.labelValues(resource).inc();
-        } else if (!previous.header().nodeName().equals(object.header().nodeName())) {
-            removeFromNode(previous);
         }
-        if (!object.header().nodeName().isEmpty()) {
-            byNode.computeIfAbsent(OnNode.of(object), first -> new ConcurrentSkipListMap<>())
-                    .put(object.key(), object);
-        }
+        byNode.put(object, previous);
+        byController.put(object, previous);
         return previous;
-    }
-
-    private void removeFromNode(StoredObject object) {
-        if (!object.header().nodeName().isEmpty()) {
-            byNode.computeIfPresent(OnNode.of(object), (node, objects) -> {
-                objects.remove(object.key());
-                return objects.isEmpty() ? null : objects;
-            });
-        }
     }
 
     /** Removes an object and returns it. */
@@ -70,7 +62,8 @@ final class ObjectTable {
         StoredObject removed = objects == null ? null : objects.remove(key);
         if (removed != null) {
             FeedMetrics.OBJECTS.labelValues(key.resource()).dec();
-            removeFromNode(removed);
+            byNode.remove(removed);
+            byController.remove(removed);
         }
         return removed;
     }
@@ -81,9 +74,36 @@ final class ObjectTable {
      * @param after the key after which they begin; null for none
      */
     List<StoredObject> matching(FeedFilter filter, @Nullable ResourceKey after, int most) {
+        String resource = filter.resource();
+        String controller = filter.controller();
+        if (controller != null && CONTROLLED.contains(resource)) {
+            // One that is adopted meanwhile can be in both.
+            SortedMap<ResourceKey, StoredObject> both = new TreeMap<>();
+            for (String uid : List.of(controller, "")) {
+                matching(byController.of(resource, uid), filter, after, most)
+                        .forEach(object -> both.put(object.key(), object));
+            }
+            return both.values().stream().limit(most).toList();
+        }
+        String node = filter.nodeName();
+        return matching(
+                node == null || node.isEmpty() ? byResource.get(resource) : byNode.of(resource, node),
+                filter,
+                after,
+                most);
+    }
+
+    private static List<StoredObject> matching(
+            @Nullable ConcurrentNavigableMap<ResourceKey, StoredObject> objects,
+            FeedFilter filter,
+            @Nullable ResourceKey after,
+            int most) {
+        if (objects == null) {
+            return List.of();
+        }
         List<StoredObject> found = new ArrayList<>();
         String namespace = filter.namespace();
-        for (StoredObject object : candidates(filter, after)) {
+        for (StoredObject object : candidates(objects, filter, after)) {
             if (found.size() == most
                     || (namespace != null && !namespace.equals(object.key().namespace()))) {
                 break;
@@ -103,14 +123,8 @@ final class ObjectTable {
     }
 
     /** Begins at the filter's namespace. An upper bound would cost a comparison of whole keys for each object. */
-    private Collection<StoredObject> candidates(FeedFilter filter, @Nullable ResourceKey after) {
-        String node = filter.nodeName();
-        ConcurrentNavigableMap<ResourceKey, StoredObject> objects = node == null || node.isEmpty()
-                ? byResource.get(filter.resource())
-                : byNode.get(new OnNode(filter.resource(), node));
-        if (objects == null) {
-            return List.of();
-        }
+    private static Collection<StoredObject> candidates(
+            ConcurrentNavigableMap<ResourceKey, StoredObject> objects, FeedFilter filter, @Nullable ResourceKey after) {
         String namespace = filter.namespace();
         String name = filter.name();
         if (namespace != null && name != null && after == null) {

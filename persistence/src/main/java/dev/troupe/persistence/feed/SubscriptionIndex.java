@@ -4,13 +4,14 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finds the subscriptions that may match a row without checking each one: every subscription is indexed once, by the
- * most specific field of its filter. Not thread-safe.
+ * Finds the subscriptions that may match a row without checking each one: every subscription is indexed by the
+ * most specific field of its filter, and that of a controller also for the orphans. Not thread-safe.
  */
 final class SubscriptionIndex {
     private final Map<Place, Set<FeedSubscription>> places = new HashMap<>();
@@ -19,6 +20,8 @@ final class SubscriptionIndex {
         RESOURCE,
         NAMESPACE,
         NODE,
+        CONTROLLER,
+        ORPHANS_OF_NAMESPACE,
         NAME,
         NAMESPACE_AND_NAME
     }
@@ -40,7 +43,17 @@ final class SubscriptionIndex {
             return 31 * (31 * resource.hashCode() + value.hashCode()) + by.ordinal();
         }
 
-        static Place of(FeedFilter filter) {
+        static List<Place> allOf(FeedFilter filter) {
+            String controller = filter.controller();
+            String namespace = filter.namespace();
+            return controller == null || namespace == null
+                    ? List.of(of(filter))
+                    : List.of(
+                            new Place(filter.resource(), By.CONTROLLER, controller),
+                            new Place(filter.resource(), By.ORPHANS_OF_NAMESPACE, namespace));
+        }
+
+        private static Place of(FeedFilter filter) {
             String namespace = filter.namespace();
             String name = filter.name();
             String node = filter.nodeName();
@@ -59,14 +72,15 @@ final class SubscriptionIndex {
     }
 
     void add(FeedSubscription subscription) {
-        places.computeIfAbsent(Place.of(subscription.filter()), place -> new LinkedHashSet<>())
-                .add(subscription);
+        for (Place place : Place.allOf(subscription.filter())) {
+            places.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(subscription);
+        }
     }
 
     void remove(FeedSubscription subscription) {
-        places.computeIfPresent(
-                Place.of(subscription.filter()),
-                (place, filed) -> filed.remove(subscription) && filed.isEmpty() ? null : filed);
+        for (Place place : Place.allOf(subscription.filter())) {
+            places.computeIfPresent(place, (_, filed) -> filed.remove(subscription) && filed.isEmpty() ? null : filed);
+        }
     }
 
     /** Passes every subscription that may match the row to {@code each}, once. */
@@ -87,6 +101,17 @@ final class SubscriptionIndex {
         StoredObject previous = row.previous();
         if (previous != null && !previous.header().nodeName().equals(node)) {
             tell(new Place(resource, By.NODE, previous.header().nodeName()), each);
+        }
+        String controller = object.header().controllerUid();
+        String former = previous == null ? controller : previous.header().controllerUid();
+        // The place of the orphans has all controllers of the namespace, so it must be the only one.
+        if (controller.isEmpty() || former.isEmpty()) {
+            tell(new Place(resource, By.ORPHANS_OF_NAMESPACE, namespace), each);
+            return;
+        }
+        tell(new Place(resource, By.CONTROLLER, controller), each);
+        if (!former.equals(controller)) {
+            tell(new Place(resource, By.CONTROLLER, former), each);
         }
     }
 

@@ -16,7 +16,6 @@ import dev.troupe.workload.cronjob.plan.CronJobFacts;
 import dev.troupe.workload.cronjob.plan.CronJobPlan;
 import dev.troupe.workload.cronjob.plan.CronJobStatus;
 import dev.troupe.workload.cronjob.plan.OwnJob;
-import dev.troupe.workload.plan.Owners;
 import dev.troupe.workload.plan.StatusPatch;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +48,8 @@ final class CronJobReconciler implements ObjectReconciler {
         String uid = self.header().uid();
         return List.of(FeedFilter.of(Resources.JOBS)
                 .inNamespace(self.key().namespace())
-                .matching(job -> Owners.controllerUid(job.header()).equals(uid)));
+                .ofControllerOrNone(uid)
+                .matching(job -> job.header().controllerUid().equals(uid)));
     }
 
     @Override

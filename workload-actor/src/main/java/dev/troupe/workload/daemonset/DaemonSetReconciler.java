@@ -69,14 +69,7 @@ final class DaemonSetReconciler implements ObjectReconciler {
     @Override
     public List<FeedFilter> watched(StoredObject self) {
         DaemonSetFacts set = DaemonSetFacts.of(self);
-        FeedFilter own = FeedFilter.of(Resources.PODS)
-                .inNamespace(self.key().namespace())
-                .matching(pod -> {
-                    String controller = Owners.controllerUid(pod.header());
-                    return controller.isEmpty()
-                            ? set.selector().matches(pod.header().labels())
-                            : controller.equals(set.uid());
-                });
+        FeedFilter own = Owners.claimable(Resources.PODS, self, set.selector());
         return List.of(FeedFilter.of(Resources.NODES), own, RevisionHistory.filter(self, set.selector()));
     }
 

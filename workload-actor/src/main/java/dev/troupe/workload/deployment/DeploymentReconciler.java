@@ -59,14 +59,7 @@ final class DeploymentReconciler implements ObjectReconciler {
     public List<FeedFilter> watched(StoredObject self) {
         DeploymentFacts deployment = DeploymentFacts.of(self);
         LabelSelector selector = deployment.selector();
-        FeedFilter ownSets = FeedFilter.of(Resources.REPLICA_SETS)
-                .inNamespace(self.key().namespace())
-                .matching(set -> {
-                    String controller = Owners.controllerUid(set.header());
-                    return controller.isEmpty()
-                            ? selector.matches(set.header().labels())
-                            : controller.equals(deployment.uid());
-                });
+        FeedFilter ownSets = Owners.claimable(Resources.REPLICA_SETS, self, selector);
         FeedFilter pods = FeedFilter.of(Resources.PODS)
                 .inNamespace(self.key().namespace())
                 .matching(pod -> selector.matches(pod.header().labels()));
@@ -220,7 +213,7 @@ final class DeploymentReconciler implements ObjectReconciler {
         }
         FeedFilter theirs = FeedFilter.of(Resources.PODS)
                 .inNamespace(deployment.object().key().namespace())
-                .matching(pod -> olds.contains(Owners.controllerUid(pod.header())));
+                .matching(pod -> olds.contains(pod.header().controllerUid()));
         List<PodSummary> pods = new ArrayList<>();
         context.feed().list(theirs).objects().forEach(pod -> pods.add(PodSummary.of(pod)));
         return pods.stream().anyMatch(pod -> !pod.finished());

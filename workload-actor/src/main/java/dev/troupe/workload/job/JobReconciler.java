@@ -55,14 +55,7 @@ final class JobReconciler implements ObjectReconciler {
 
     @Override
     public List<FeedFilter> watched(StoredObject self) {
-        String uid = self.header().uid();
-        LabelSelector selector = JobFacts.of(self).selector();
-        return List.of(FeedFilter.of(Resources.PODS)
-                .inNamespace(self.key().namespace())
-                .matching(pod -> {
-                    String controller = Owners.controllerUid(pod.header());
-                    return controller.isEmpty() ? selector.matches(pod.header().labels()) : controller.equals(uid);
-                }));
+        return List.of(Owners.claimable(Resources.PODS, self, JobFacts.of(self).selector()));
     }
 
     @Override

@@ -2,21 +2,21 @@ package dev.troupe.workload.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.object.ObjectHeader;
+import dev.troupe.api.select.LabelSelector;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 
 /** Owner references: the controller of an object, and the patches that adopt and release an object. */
 public final class Owners {
     private Owners() {}
 
-    /** The uid of the controlling owner, empty for an orphan. */
-    public static String controllerUid(ObjectHeader header) {
-        for (ObjectHeader.Owner owner : header.owners()) {
-            if (owner.controller()) {
-                return owner.uid();
-            }
-        }
-        return "";
+    /** The objects of a resource that an owner controls, and the orphans that it may adopt. */
+    public static FeedFilter claimable(String resource, StoredObject owner, LabelSelector selector) {
+        return FeedFilter.of(resource)
+                .inNamespace(owner.key().namespace())
+                .ofControllerOrNone(owner.header().uid())
+                .matching(object -> !object.header().controllerUid().isEmpty()
+                        || selector.matches(object.header().labels()));
     }
 
     /** The reference by which {@code owner} controls another object. */

@@ -67,7 +67,7 @@ public record PodSummary(
                 pod.key(),
                 header.uid(),
                 header.labels(),
-                Owners.controllerUid(header),
+                header.controllerUid(),
                 header.nodeName(),
                 status.phase(),
                 header.terminating(),

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.select.LabelSelector;
 import dev.troupe.controller.Burst;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
@@ -70,14 +69,8 @@ final class ReplicaSetReconciler implements ObjectReconciler {
 
     @Override
     public List<FeedFilter> watched(StoredObject self) {
-        String uid = self.header().uid();
-        LabelSelector selector = ReplicaSetFacts.of(self).selector();
-        return List.of(FeedFilter.of(Resources.PODS)
-                .inNamespace(self.key().namespace())
-                .matching(pod -> {
-                    String controller = Owners.controllerUid(pod.header());
-                    return controller.isEmpty() ? selector.matches(pod.header().labels()) : controller.equals(uid);
-                }));
+        return List.of(
+                Owners.claimable(Resources.PODS, self, ReplicaSetFacts.of(self).selector()));
     }
 
     @Override
@@ -222,26 +215,28 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     /** Counts the pods of all ReplicaSets of the same Deployment, because a rollout spreads their pods together. */
     private Map<String, Integer> podsOnNode(ReplicaSetFacts set) {
         Set<String> related = new HashSet<>(Set.of(set.uid()));
-        FeedFilter all =
-                FeedFilter.of(Resources.REPLICA_SETS).inNamespace(set.key().namespace());
         if (!set.controllerUid().isEmpty()) {
-            context.feed()
-                    .list(all.matching(
-                            other -> Owners.controllerUid(other.header()).equals(set.controllerUid())))
-                    .objects()
+            controlledBy(set.controllerUid(), Resources.REPLICA_SETS, set)
                     .forEach(other -> related.add(other.header().uid()));
         }
-        FeedFilter theirs = FeedFilter.of(Resources.PODS)
-                .inNamespace(set.key().namespace())
-                .matching(pod -> related.contains(Owners.controllerUid(pod.header())));
         Map<String, Integer> counts = new HashMap<>();
-        for (StoredObject object : context.feed().list(theirs).objects()) {
-            PodSummary own = pods.get(object.key());
-            if (own != null ? own.active() : !object.header().terminating() && !PodPhases.finished(object)) {
-                counts.merge(object.header().nodeName(), 1, Integer::sum);
+        for (String uid : related) {
+            for (StoredObject object : controlledBy(uid, Resources.PODS, set)) {
+                PodSummary own = pods.get(object.key());
+                if (own != null ? own.active() : !object.header().terminating() && !PodPhases.finished(object)) {
+                    counts.merge(object.header().nodeName(), 1, Integer::sum);
+                }
             }
         }
         return counts;
+    }
+
+    private List<StoredObject> controlledBy(String uid, String resource, ReplicaSetFacts set) {
+        FeedFilter filter = FeedFilter.of(resource)
+                .inNamespace(set.key().namespace())
+                .ofControllerOrNone(uid)
+                .matching(object -> object.header().controllerUid().equals(uid));
+        return context.feed().list(filter).objects();
     }
 
     private void normal(ReplicaSetFacts set, String reason, String message) {

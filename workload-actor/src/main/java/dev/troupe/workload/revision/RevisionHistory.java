@@ -43,15 +43,7 @@ public final class RevisionHistory {
 
     /** Selects the revisions that the object owns, and orphans that match its selector. */
     public static FeedFilter filter(StoredObject owner, LabelSelector selector) {
-        String uid = owner.header().uid();
-        return FeedFilter.of(Resources.CONTROLLER_REVISIONS)
-                .inNamespace(owner.key().namespace())
-                .matching(revision -> {
-                    String controller = Owners.controllerUid(revision.header());
-                    return controller.isEmpty()
-                            ? selector.matches(revision.header().labels())
-                            : controller.equals(uid);
-                });
+        return Owners.claimable(Resources.CONTROLLER_REVISIONS, owner, selector);
     }
 
     /** Adds a change to the view. */
@@ -105,7 +97,7 @@ public final class RevisionHistory {
     /** The name belongs to another template with the same hash, or to a revision that the view does not show yet. */
     private CompletionStage<ReconcileResult> collided(RevisionOwner owner, ResourceKey key) {
         return context.objects().get(key).thenCompose(existing -> {
-            if (Owners.controllerUid(existing.header()).equals(owner.uid())
+            if (existing.header().controllerUid().equals(owner.uid())
                     && Templates.same(Revision.of(existing).template(), owner.template())) {
                 return CompletableFuture.completedFuture(ReconcileResult.FAILED);
             }

@@ -68,14 +68,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
     @Override
     public List<FeedFilter> watched(StoredObject self) {
         StatefulSetFacts set = StatefulSetFacts.of(self);
-        FeedFilter ownPods = FeedFilter.of(Resources.PODS)
-                .inNamespace(key.namespace())
-                .matching(pod -> {
-                    String controller = Owners.controllerUid(pod.header());
-                    return controller.isEmpty()
-                            ? set.selector().matches(pod.header().labels())
-                            : controller.equals(set.uid());
-                });
+        FeedFilter ownPods = Owners.claimable(Resources.PODS, self, set.selector());
         List<FeedFilter> filters = new ArrayList<>();
         filters.add(ownPods);
         filters.add(RevisionHistory.filter(self, set.selector()));

@@ -5,13 +5,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects objects for a subscriber or a list. The feed routes by resource, namespace, name and node; the predicate
+ * Selects objects for a subscriber or a list. The feed routes by resource, namespace, name, node and controller; the predicate
  * checks the rest.
  *
  * @param resource the group resource
  * @param namespace null for all
  * @param name null for all
  * @param nodeName only objects with this {@code spec.nodeName}; null for all
+ * @param controller only objects that the owner with this uid controls, or nobody; null for all
  * @param matches label and field selectors, cheap and free of side effects
  */
 public record FeedFilter(
@@ -19,27 +20,32 @@ public record FeedFilter(
         @Nullable String namespace,
         @Nullable String name,
         @Nullable String nodeName,
+        @Nullable String controller,
         Predicate<StoredObject> matches) {
 
     /** All objects of a resource. */
     public static FeedFilter of(String resource) {
-        return new FeedFilter(resource, null, null, null, object -> true);
+        return new FeedFilter(resource, null, null, null, null, object -> true);
     }
 
     public FeedFilter inNamespace(String namespace) {
-        return new FeedFilter(resource, namespace, name, nodeName, matches);
+        return new FeedFilter(resource, namespace, name, nodeName, controller, matches);
     }
 
     public FeedFilter named(String name) {
-        return new FeedFilter(resource, namespace, name, nodeName, matches);
+        return new FeedFilter(resource, namespace, name, nodeName, controller, matches);
     }
 
     public FeedFilter onNode(String nodeName) {
-        return new FeedFilter(resource, namespace, name, nodeName, matches);
+        return new FeedFilter(resource, namespace, name, nodeName, controller, matches);
+    }
+
+    public FeedFilter ofControllerOrNone(String controller) {
+        return new FeedFilter(resource, namespace, name, nodeName, controller, matches);
     }
 
     public FeedFilter matching(Predicate<StoredObject> matches) {
-        return new FeedFilter(resource, namespace, name, nodeName, matches);
+        return new FeedFilter(resource, namespace, name, nodeName, controller, matches);
     }
 
     /** Whether the object matches. */
@@ -48,6 +54,11 @@ public record FeedFilter(
                 && (namespace == null || object.key().namespace().equals(namespace))
                 && (name == null || object.key().name().equals(name))
                 && (nodeName == null || object.header().nodeName().equals(nodeName))
+                && (controller == null || isOursOrOrphan(object.header().controllerUid()))
                 && matches.test(object);
+    }
+
+    private boolean isOursOrOrphan(String uid) {
+        return uid.isEmpty() || uid.equals(controller);
     }
 }

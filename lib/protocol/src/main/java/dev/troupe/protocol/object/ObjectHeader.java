@@ -29,6 +29,16 @@ public record ObjectHeader(
     public record Owner(
             String apiVersion, String kind, String name, String uid, boolean controller, boolean blocksDeletion) {}
 
+    /** The uid of the controlling owner, empty for an orphan. */
+    public String controllerUid() {
+        for (Owner owner : owners) {
+            if (owner.controller()) {
+                return owner.uid();
+            }
+        }
+        return "";
+    }
+
     /**
      * Reads the header from an object's JSON text and skips everything else. Starting nodes spend most of their time
      * here.

@@ -8,7 +8,6 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.workload.plan.Owners;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ public record ReplicaSetFacts(
 
         return new ReplicaSetFacts(
                 object,
-                Owners.controllerUid(object.header()),
+                object.header().controllerUid(),
                 object.header().terminating(),
                 metadata.annotations(),
                 spec.path("replicas").asInt(1),

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.workload.plan.Owners;
 import java.util.Comparator;
 import java.util.Map;
 
@@ -37,7 +36,7 @@ public record Revision(
         return new Revision(
                 object.key(),
                 object.header().uid(),
-                Owners.controllerUid(object.header()),
+                object.header().controllerUid(),
                 object.header().labels(),
                 tree.path("revision").asLong(),
                 template);
