@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +49,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private final TimerScheduler<Message> timers;
     private final Reconciler<K> reconciler;
     private final WorkQueue<K> queue;
+    private final Turns turns;
     private final Informer informer;
     private final FailureLog failures;
     private final ViewProgress view = new ViewProgress();
@@ -81,16 +83,26 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     /** A controller that runs once in the cluster. */
     public static <K> Behavior<Message> create(Controller.Context context, Reconciler<K> reconciler) {
-        return Behaviors.setup(
-                actor -> Behaviors.withTimers(timers -> new ReconcileLoop<>(actor, context, timers, reconciler)));
+        return create(context, reconciler, new Turns());
+    }
+
+    private static <K> Behavior<Message> create(Controller.Context context, Reconciler<K> reconciler, Turns turns) {
+        return Behaviors.setup(actor ->
+                Behaviors.withTimers(timers -> new ReconcileLoop<>(actor, context, timers, reconciler, turns)));
     }
 
     /** A controller that runs beside the entity of its object. */
     public static Behavior<SelfChanged> forObject(
             ResourceKey key, Controller.Context context, ObjectReconciler reconciler) {
+        return forObject(key, context, reconciler, new Turns());
+    }
+
+    /** @param turns shared by the controllers of a kind that has many objects and many writes */
+    public static Behavior<SelfChanged> forObject(
+            ResourceKey key, Controller.Context context, ObjectReconciler reconciler, Turns turns) {
         return Behaviors.transformMessages(
                 SelfChanged.class,
-                create(context, new OwnObject(key, reconciler)),
+                create(context, new OwnObject(key, reconciler), turns),
                 builder -> builder.match(SelfChanged.class, changed -> new Told(changed.object())));
     }
 
@@ -98,8 +110,10 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             ActorContext<Message> actor,
             Controller.Context context,
             TimerScheduler<Message> timers,
-            Reconciler<K> reconciler) {
+            Reconciler<K> reconciler,
+            Turns turns) {
         super(actor);
+        this.turns = turns;
         this.context = context;
         this.timers = timers;
         this.reconciler = reconciler;
@@ -120,6 +134,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     }
 
     private Behavior<Message> stopped() {
+        turns.leave(this);
         informer.close();
         queue.close();
         reconciler.stopped();
@@ -201,7 +216,9 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     @SuppressWarnings("unchecked") // the key came from the queue
     private void reconciled(Object named, ReconcileResult result) {
         K key = (K) named;
-        running--;
+        if (--running == 0) {
+            turns.leave(this);
+        }
         reconciler.reconciled(key, result, queue::add);
         if (result.revision() <= view.revision()) {
             end(key, result);
@@ -260,13 +277,10 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             synced = true;
             reconciler.synced(queue::add);
         }
-        while (running < AT_ONCE) {
-            K key = queue.take();
-            if (key == null) {
-                break;
-            }
+        ActorRef<Message> me = getContext().getSelf();
+        while (running < AT_ONCE && queue.hasDue() && turns.enter(this, () -> me.tell(new Due()))) {
+            K key = Objects.requireNonNull(queue.take());
             running++;
-            ActorRef<Message> me = getContext().getSelf();
             reconcile(key)
                     .whenComplete((result, failure) ->
                             me.tell(new Reconciled(key, failure == null ? result : failed(key, failure))));

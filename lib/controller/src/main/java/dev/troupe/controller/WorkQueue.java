@@ -62,6 +62,12 @@ public final class WorkQueue<K> {
         }
     }
 
+    /** Whether {@link #take} has a key. */
+    boolean hasDue() {
+        addDue();
+        return !ready.isEmpty();
+    }
+
     /** The next due key; null if there is none. The caller then calls {@link #succeeded} or {@link #failed}. */
     public @Nullable K take() {
         addDue();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.protocol.node.GatewayPaths;
@@ -40,6 +41,14 @@ public final class ControlPlaneClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /** Control nodes send something every second. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * The times for a connection are multiplied by one more for so many nodes, and by three at most. A control node that serves
+     * them is late more often, and a herd of new handshakes would make it later still.
+     */
+    private static final int NODES_A_STEP = 200;
+
+    private static final int MOST_PATIENCE = 3;
 
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FIRST_WORD = Duration.ofSeconds(7);
@@ -183,7 +192,8 @@ public final class ControlPlaneClient implements AutoCloseable {
         while (open) {
             List<String> all = servers.all();
             String address = all.get(Math.floorMod(next++, all.size()));
-            RestClient server = ControlNodeClients.createForFeed(address, tls.get(), CONNECT_TIMEOUT);
+            RestClient server =
+                    ControlNodeClients.createForFeed(address, tls.get(), CONNECT_TIMEOUT.multipliedBy(patience()));
             try {
                 listen(server);
                 LOG.info("this node's certificate was renewed, reconnecting with it");
@@ -202,7 +212,7 @@ public final class ControlPlaneClient implements AutoCloseable {
             server.close();
             current.compareAndSet(server, null);
             // Workers that have lost the same control node must not return in step.
-            long pause = RECONNECT.after(++failures).toNanos();
+            long pause = RECONNECT.after(++failures).toNanos() * patience();
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(pause / 2, pause));
         }
     }
@@ -213,7 +223,7 @@ public final class ControlPlaneClient implements AutoCloseable {
         FeedSession session = new FeedSession(feed, revision -> accept(server, revision));
         HttpResponse<InputStream> response = server.get(GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast="
                         + Math.max(feed.head(), servers.eraStart()) + '&' + session.query(node, deltas))
-                .timeout(FIRST_WORD)
+                .timeout(FIRST_WORD.multipliedBy(patience()))
                 .streamInterruptibly();
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
@@ -267,8 +277,12 @@ public final class ControlPlaneClient implements AutoCloseable {
         }
     }
 
+    private int patience() {
+        return Math.min(1 + feed.count(Resources.NODES) / NODES_A_STEP, MOST_PATIENCE);
+    }
+
     private void cutWhatIsSilent() {
-        if (!applying && System.nanoTime() - heardNanos > SILENCE_NANOS) {
+        if (!applying && System.nanoTime() - heardNanos > SILENCE_NANOS * patience()) {
             connections().forEach(server -> {
                 LOG.info(
                         "control node {} does not respond, closing the connection",

@@ -144,6 +144,11 @@ public final class RemoteFeed implements ChangeFeed {
         return mirror.find(key);
     }
 
+    /** The number of objects of a resource. */
+    int count(String resource) {
+        return mirror.count(resource);
+    }
+
     @Override
     public Listing list(FeedFilter filter) {
         synchronized (mirror) {

@@ -53,6 +53,10 @@ final class RemoteObjectCache {
                 .toList();
     }
 
+    int count(String resource) {
+        return byResource.getOrDefault(resource, Map.of()).size();
+    }
+
     private Stream<StoredObject> all() {
         return byResource.values().stream().flatMap(objects -> objects.values().stream());
     }

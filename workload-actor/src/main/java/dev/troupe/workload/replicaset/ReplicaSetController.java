@@ -2,6 +2,7 @@ package dev.troupe.workload.replicaset;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.ReconcileLoop;
+import dev.troupe.controller.Turns;
 import dev.troupe.protocol.controller.Controller;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -9,6 +10,7 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /** The controller of ReplicaSets: maintains the desired number of pods. */
 public final class ReplicaSetController implements Controller {
+    private final Turns turns = new Turns();
     private final Supplier<RandomGenerator> randoms;
 
     /** Creates a controller with random pod names. */
@@ -26,6 +28,6 @@ public final class ReplicaSetController implements Controller {
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
         return ReconcileLoop.forObject(
-                key, context, new ReplicaSetReconciler(context, ReplicatedKind.REPLICA_SET, randoms.get()));
+                key, context, new ReplicaSetReconciler(context, ReplicatedKind.REPLICA_SET, randoms.get()), turns);
     }
 }

@@ -3,11 +3,13 @@ package dev.troupe.workload.statefulset;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.StopAfter;
 import dev.troupe.controller.ReconcileLoop;
+import dev.troupe.controller.Turns;
 import dev.troupe.protocol.controller.Controller;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** The controller of StatefulSets: maintains pods with stable names and volumes. */
 public final class StatefulSetController implements Controller {
+    private final Turns turns = new Turns();
 
     private final StopAfter stopAfter;
 
@@ -18,6 +20,6 @@ public final class StatefulSetController implements Controller {
 
     @Override
     public Behavior<SelfChanged> start(ResourceKey key, Context context) {
-        return ReconcileLoop.forObject(key, context, new StatefulSetReconciler(key, context, stopAfter));
+        return ReconcileLoop.forObject(key, context, new StatefulSetReconciler(key, context, stopAfter), turns);
     }
 }

@@ -1,0 +1,51 @@
+package dev.troupe.controller;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Limits how many objects of a kind a node reconciles at once. Thousands of controllers would otherwise queue their writes
+ * before those of clients, and until the deadlines pass. One that waits decides later, on all changes meanwhile. Thread-safe.
+ */
+public final class Turns {
+    private static final int AT_ONCE = 16;
+
+    private final int most;
+    private final Set<Object> holders = new HashSet<>();
+    private final LinkedHashMap<Object, Runnable> waiting = new LinkedHashMap<>();
+
+    public Turns() {
+        this(AT_ONCE);
+    }
+
+    Turns(int most) {
+        this.most = most;
+    }
+
+    /** Whether it has its turn. If not, {@code wake} runs when it has, on any thread. */
+    synchronized boolean enter(Object who, Runnable wake) {
+        if (holders.size() < most) {
+            holders.add(who);
+        }
+        if (!holders.contains(who)) {
+            waiting.putIfAbsent(who, wake);
+        }
+        return holders.contains(who);
+    }
+
+    /** Ends a turn, or the wait for one. */
+    void leave(Object who) {
+        Map.Entry<Object, Runnable> next;
+        synchronized (this) {
+            waiting.remove(who);
+            next = holders.remove(who) ? waiting.pollFirstEntry() : null;
+            if (next == null) {
+                return;
+            }
+            holders.add(next.getKey());
+        }
+        next.getValue().run();
+    }
+}
