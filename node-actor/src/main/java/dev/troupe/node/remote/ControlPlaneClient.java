@@ -43,7 +43,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * The times for a connection are multiplied by one more for so many nodes, and by three at most. A control node that serves
+     * The times for a connection grow by a step for so many nodes, twice at most. A control node that serves
      * them is late more often, and a herd of new handshakes would make it later still.
      */
     private static final int NODES_A_STEP = 200;
@@ -192,8 +192,7 @@ public final class ControlPlaneClient implements AutoCloseable {
         while (open) {
             List<String> all = servers.all();
             String address = all.get(Math.floorMod(next++, all.size()));
-            RestClient server =
-                    ControlNodeClients.createForFeed(address, tls.get(), CONNECT_TIMEOUT.multipliedBy(patience()));
+            RestClient server = ControlNodeClients.createForFeed(address, tls.get(), connectTimeout());
             try {
                 listen(server);
                 LOG.info("this node's certificate was renewed, reconnecting with it");
@@ -275,6 +274,11 @@ public final class ControlPlaneClient implements AutoCloseable {
         if (before != null) {
             silence.schedule(before::closeWhenIdle, LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
         }
+    }
+
+    /** The handshakes of a thousand workers take a control node several seconds. */
+    private Duration connectTimeout() {
+        return CONNECT_TIMEOUT.plus(FIRST_WORD.multipliedBy(patience() - 1L));
     }
 
     private int patience() {

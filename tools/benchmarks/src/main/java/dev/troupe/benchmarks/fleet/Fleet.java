@@ -7,6 +7,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.fleet.FleetJvm.Question;
+import dev.troupe.benchmarks.measure.Waiting;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.node.adapter.ControlGroups;
@@ -14,6 +15,7 @@ import dev.troupe.node.adapter.NodeCgroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,11 @@ public final class Fleet implements AutoCloseable {
 
     private static final int GROUP = 10;
     private static final int DOOMED_OF_A_GROUP = 3;
+
+    /** A start needs the processor that a real worker would have for itself, so only these run at once. */
+    private static final int STARTING = 16;
+
+    private static final Duration LOOKS = Duration.ofMillis(20);
 
     /** In memory: the agents' files would compete with the journal for the disk. */
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -72,6 +79,7 @@ public final class Fleet implements AutoCloseable {
     public void growTo(int workers) throws IOException, InterruptedException {
         sum(Question.EXPECT, Json.object().put("workers", workers));
         for (; joined < workers; joined++) {
+            Waiting.until("registered workers", joined - STARTING, LOOKS, this::registered);
             String name = JoinedWorker.name(joined);
             boolean dies = joined % GROUP < DOOMED_OF_A_GROUP;
             (dies ? doomed : lasting)
