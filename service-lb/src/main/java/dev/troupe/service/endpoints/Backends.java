@@ -20,7 +20,7 @@ final class Backends {
     private final Map<String, Group> groups = new TreeMap<>();
 
     /** Backends that may share a slice, if they are of one family. */
-    record Group(ArrayNode ports, List<Backend> members) {}
+    record Group(ArrayNode ports, List<BackendAddress> members) {}
 
     private Backends(List<IpFamily> families) {
         this.families = new ArrayList<>(families);
@@ -35,7 +35,7 @@ final class Backends {
     static Backends ofPods(JsonNode service, List<PodEndpoint> pods, UnaryOperator<String> zoneOfNode) {
         Backends backends = new Backends(ClusterIps.families(service));
         boolean evenUnready = service.at("/spec/publishNotReadyAddresses").asBoolean();
-        Map<List<PodEndpoint.NamedPort>, List<Backend>> byPorts = new HashMap<>();
+        Map<List<PodEndpoint.NamedPort>, List<BackendAddress>> byPorts = new HashMap<>();
         Map<String, String> zones = new HashMap<>();
         for (PodEndpoint pod : pods) {
             boolean serving = evenUnready || pod.ready();
@@ -43,7 +43,8 @@ final class Backends {
             for (IpAddress address : pod.addresses()) {
                 String zone = pod.nodeName().isEmpty() ? "" : zones.computeIfAbsent(pod.nodeName(), zoneOfNode);
                 byPorts.computeIfAbsent(pod.ports(), named -> backends.group(ports(service, named)))
-                        .add(new Backend(new Backend.Id(address, pod.uid()), ready, serving, zone, pod, null));
+                        .add(new BackendAddress(
+                                new BackendAddress.Id(address, pod.uid()), ready, serving, zone, pod, null));
             }
         }
         return backends;
@@ -71,8 +72,9 @@ final class Backends {
     }
 
     private void mirror(ArrayNode ports, IpAddress ip, JsonNode address, boolean ready) {
-        Backend.Id id = new Backend.Id(ip, address.at("/targetRef/uid").asText());
-        group(ports).add(new Backend(id, ready, ready, "", null, address));
+        BackendAddress.Id id =
+                new BackendAddress.Id(ip, address.at("/targetRef/uid").asText());
+        group(ports).add(new BackendAddress(id, ready, ready, "", null, address));
         if (!families.contains(IpFamily.of(ip))) {
             families.add(IpFamily.of(ip));
         }
@@ -86,12 +88,12 @@ final class Backends {
         for (String text : addresses) {
             IpAddress.read(text)
                     .ifPresent(address -> backends.group(ports)
-                            .add(new Backend(new Backend.Id(address, ""), true, true, "", null, null)));
+                            .add(new BackendAddress(new BackendAddress.Id(address, ""), true, true, "", null, null)));
         }
         return backends;
     }
 
-    private List<Backend> group(ArrayNode ports) {
+    private List<BackendAddress> group(ArrayNode ports) {
         return groups.computeIfAbsent(ports.toString(), first -> new Group(ports, new ArrayList<>()))
                 .members();
     }

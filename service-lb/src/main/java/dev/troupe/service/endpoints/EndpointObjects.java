@@ -80,7 +80,7 @@ final class EndpointObjects {
                 .put("uid", ownerUid());
         slice.put("addressType", family.apiName());
         ArrayNode endpoints = slice.putArray("endpoints");
-        for (Backend backend : content.members()) {
+        for (BackendAddress backend : content.members()) {
             ObjectNode endpoint = endpoints.addObject();
             endpoint.putArray("addresses").add(backend.id().address().toString());
             endpoint.putObject("conditions")
@@ -95,7 +95,7 @@ final class EndpointObjects {
     }
 
     /** The zone, and the hints for the Service's {@code trafficDistribution}. */
-    private void addTopology(Backend backend, ObjectNode endpoint) {
+    private void addTopology(BackendAddress backend, ObjectNode endpoint) {
         PodEndpoint pod = backend.pod();
         if (pod == null || pod.nodeName().isEmpty()) {
             return;
@@ -129,7 +129,7 @@ final class EndpointObjects {
         }
         for (Backends.Group group : groups) {
             ObjectNode subset = endpoints.withArray("subsets").addObject();
-            for (Backend backend : group.members()) {
+            for (BackendAddress backend : group.members()) {
                 ObjectNode address = subset.withArray(backend.ready() ? "addresses" : "notReadyAddresses")
                         .addObject()
                         .put("ip", backend.id().address().toString());
@@ -155,7 +155,7 @@ final class EndpointObjects {
         return object;
     }
 
-    private void describe(Backend backend, ObjectNode target) {
+    private void describe(BackendAddress backend, ObjectNode target) {
         PodEndpoint pod = backend.pod();
         JsonNode original = backend.original();
         if (pod != null) {

@@ -31,7 +31,8 @@ final class EndpointsPlan {
     /** As in Kubernetes. Slices list all. */
     private static final int MOST_IN_ENDPOINTS = 1000;
 
-    private static final Comparator<Backend> IN_ORDER = Comparator.comparing(Backend::id, Backend.ORDER);
+    private static final Comparator<BackendAddress> IN_ORDER =
+            Comparator.comparing(BackendAddress::id, BackendAddress.ORDER);
 
     private final EndpointObjects objects;
     private final Backends backends;
@@ -62,7 +63,7 @@ final class EndpointsPlan {
     }
 
     /** A group, with the backends that have no slice yet. */
-    private record Pool(Group group, Map<Backend.Id, Backend> unplaced, List<Slice> slices) {}
+    private record Pool(Group group, Map<BackendAddress.Id, BackendAddress> unplaced, List<Slice> slices) {}
 
     /**
      * @param existing the Service's slices, in an order that stays
@@ -124,9 +125,9 @@ final class EndpointsPlan {
 
     /** Leaves a slice the backends that it has. Returns whether there are any. */
     private boolean keep(StoredObject stored, IpFamily family, Pool pool) {
-        List<Backend> members = new ArrayList<>();
-        for (Backend.Id id : ids(stored)) {
-            Backend backend = members.size() < SLICE ? pool.unplaced().remove(id) : null;
+        List<BackendAddress> members = new ArrayList<>();
+        for (BackendAddress.Id id : ids(stored)) {
+            BackendAddress backend = members.size() < SLICE ? pool.unplaced().remove(id) : null;
             if (backend != null) {
                 members.add(backend);
             }
@@ -153,7 +154,7 @@ final class EndpointsPlan {
     }
 
     private void place(Pool pool, IpFamily family, Queue<StoredObject> emptied) {
-        Queue<Backend> waiting = new ArrayDeque<>(
+        Queue<BackendAddress> waiting = new ArrayDeque<>(
                 pool.unplaced().values().stream().sorted(IN_ORDER).toList());
         pool.slices().stream().filter(slice -> slice.changed).forEach(slice -> fill(slice, waiting));
         pool.slices().stream().min(Comparator.comparingInt(Slice::size)).ifPresent(slice -> fill(slice, waiting));
@@ -165,7 +166,7 @@ final class EndpointsPlan {
         }
     }
 
-    private static void fill(Slice slice, Queue<Backend> waiting) {
+    private static void fill(Slice slice, Queue<BackendAddress> waiting) {
         int before = slice.size();
         while (slice.size() < SLICE && !waiting.isEmpty()) {
             slice.content.members().add(waiting.remove());
@@ -207,16 +208,16 @@ final class EndpointsPlan {
         return ports.isEmpty() ? Json.array() : ports;
     }
 
-    private List<Backend.Id> ids(StoredObject slice) {
+    private List<BackendAddress.Id> ids(StoredObject slice) {
         Group known = known(slice);
         if (known != null) {
-            return known.members().stream().map(Backend::id).toList();
+            return known.members().stream().map(BackendAddress::id).toList();
         }
-        List<Backend.Id> ids = new ArrayList<>();
+        List<BackendAddress.Id> ids = new ArrayList<>();
         for (JsonNode endpoint : slice.view().path("endpoints")) {
             String uid = endpoint.path("targetRef").path("uid").asText();
             IpAddress.read(endpoint.path("addresses").path(0).asText())
-                    .ifPresent(address -> ids.add(new Backend.Id(address, uid)));
+                    .ifPresent(address -> ids.add(new BackendAddress.Id(address, uid)));
         }
         return ids;
     }
@@ -251,11 +252,11 @@ final class EndpointsPlan {
      */
     ObjectNode endpoints() {
         boolean evenUnready = objects.publishesUnready();
-        Map<JsonNode, List<Backend>> listed = new HashMap<>();
+        Map<JsonNode, List<BackendAddress>> listed = new HashMap<>();
         IpFamily primary = backends.families().getFirst();
         for (Slice slice : slices) {
-            List<Backend> group = listed.computeIfAbsent(slice.content.ports(), first -> new ArrayList<>());
-            for (Backend backend : slice.content.members()) {
+            List<BackendAddress> group = listed.computeIfAbsent(slice.content.ports(), first -> new ArrayList<>());
+            for (BackendAddress backend : slice.content.members()) {
                 if (slice.family == primary && (evenUnready || !backend.terminating())) {
                     group.add(backend);
                 }
@@ -266,7 +267,7 @@ final class EndpointsPlan {
         long room = MOST_IN_ENDPOINTS;
         long left = total;
         for (Group group : backends.of(primary)) {
-            List<Backend> members = listed.getOrDefault(group.ports(), List.of());
+            List<BackendAddress> members = listed.getOrDefault(group.ports(), List.of());
             long share = left <= room ? members.size() : Math.ceilDiv(members.size() * room, left);
             left -= members.size();
             room -= share;
@@ -277,9 +278,9 @@ final class EndpointsPlan {
         return objects.endpoints(groups, total > MOST_IN_ENDPOINTS);
     }
 
-    private static List<Backend> first(long count, List<Backend> members) {
+    private static List<BackendAddress> first(long count, List<BackendAddress> members) {
         return Stream.concat(
-                        members.stream().filter(Backend::ready),
+                        members.stream().filter(BackendAddress::ready),
                         members.stream().filter(backend -> !backend.ready()))
                 .limit(count)
                 .sorted(IN_ORDER)

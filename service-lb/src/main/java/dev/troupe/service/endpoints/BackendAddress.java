@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param pod null for another server
  * @param original the address in a user's Endpoints, if it comes from there
  */
-record Backend(
+record BackendAddress(
         Id id,
         boolean ready,
         boolean serving,
