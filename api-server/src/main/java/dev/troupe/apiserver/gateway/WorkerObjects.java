@@ -84,9 +84,9 @@ final class WorkerObjects {
                 changedSlices.put(key, change);
                 return true;
             }
-            case Resources.RESOURCE_SLICES -> own(object.header().nodeName(), object, gone);
+            case Resources.RESOURCE_SLICES -> bound(change);
             case Resources.PODS -> {
-                own(object.header().nodeName(), object, gone);
+                bound(change);
                 if (gone) {
                     peers.remove(key);
                 } else if (hasPolicies()) {
@@ -101,6 +101,16 @@ final class WorkerObjects {
             default -> share(change);
         }
         return common.end() + peers.end() != before;
+    }
+
+    /** A feed that was behind a compaction sees one change from an object to a later one of its name, on another node. */
+    private void bound(Change change) {
+        String node = change.object().header().nodeName();
+        StoredObject previous = change.previous();
+        if (previous != null && !previous.header().nodeName().equals(node)) {
+            own(previous.header().nodeName(), previous, true);
+        }
+        own(node, change.object(), change.type() == Change.Type.DELETED);
     }
 
     private void own(String node, StoredObject object, boolean gone) {

@@ -103,6 +103,19 @@ class NodeFeedsTest {
     }
 
     @Test
+    void aWorkerLosesItsPodAlsoIfTheControlNodeSeesOnlyItsSuccessorOnAnotherNode() {
+        ResourceKey pod =
+                cluster.create(FeedRig.pod("default", "a", "w1", "key")).key();
+        create("Secret", "default", "key");
+        Worker former = synced("w1", true);
+        Worker next = synced("w2", true);
+        cluster.edit(pod, tree -> tree.withObject("/spec").put("nodeName", "w2"));
+        rig.pass(0);
+        assertThat(former.heard).containsExactly("DELETED pods/a", "DELETED secrets/key");
+        assertThat(next.heard).containsExactly("ADDED secrets/key", "ADDED pods/a");
+    }
+
+    @Test
     void theFeedOfAWorkerEndsThatIsTooFarBehindOrDoesNotRead() {
         List<ResourceKey> services = IntStream.range(0, 4)
                 .mapToObj(i -> create("Service", "default", "s" + i))

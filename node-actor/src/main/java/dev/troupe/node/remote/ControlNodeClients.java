@@ -15,20 +15,13 @@ final class ControlNodeClients {
      *
      * @param address {@code host:port}
      * @param tls presents this node's certificate and trusts the cluster's CA only
+     * @param virtualThreads only for many workers in one JVM: a virtual thread waits for others that compute or read files
      */
-    static RestClient create(String address, SSLContext tls, Duration connectTimeout) {
-        return builder(address, tls, connectTimeout).build();
-    }
-
-    /** As {@link #create}, with virtual threads. Not for the lease: it must not wait for one of their few carriers. */
-    static RestClient createForFeed(String address, SSLContext tls, Duration connectTimeout) {
-        return builder(address, tls, connectTimeout).virtualThreads().build();
-    }
-
-    private static RestClient.Builder builder(String address, SSLContext tls, Duration connectTimeout) {
-        return RestClient.builder(URI.create("https://" + address), tls)
+    static RestClient create(String address, SSLContext tls, Duration connectTimeout, boolean virtualThreads) {
+        RestClient.Builder builder = RestClient.builder(URI.create("https://" + address), tls)
                 .anyAddress()
                 .version(HttpClient.Version.HTTP_2)
                 .connectTimeout(connectTimeout);
+        return (virtualThreads ? builder.virtualThreads() : builder).build();
     }
 }

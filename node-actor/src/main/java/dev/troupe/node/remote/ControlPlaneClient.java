@@ -58,7 +58,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     /** How long a replaced connection still accepts requests from callers that got it before the replacement. */
     private static final int LAST_REQUESTS_SECONDS = 10;
 
-    /** The reader is a virtual thread. In a long transfer it lets others run after so many lines. */
+    /** In a long transfer, a reader that is a virtual thread lets others run after so many lines. */
     private static final int LINES_IN_A_ROW = 256;
 
     private static final int OK = 200;
@@ -70,8 +70,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     private final Function<String, FeedLine> decoder;
     private final RemoteFeed feed = new RemoteFeed(this::committedHead);
     private final RemoteObjects objects = new RemoteObjects(this::server, feed);
-    private final ScheduledExecutorService silence = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("troupe-silence").factory());
+    private final ScheduledExecutorService silence;
     /** The connection for requests: the one that reads the feed or, for a moment, its predecessor. */
     private final AtomicReference<@Nullable RestClient> current = new AtomicReference<>();
 
@@ -92,11 +91,17 @@ public final class ControlPlaneClient implements AutoCloseable {
     private volatile boolean open = true;
 
     private ControlPlaneClient(
-            String node, ControlNodeAddresses servers, Supplier<SSLContext> tls, Function<String, FeedLine> decoder) {
+            String node,
+            ControlNodeAddresses servers,
+            Supplier<SSLContext> tls,
+            Function<String, FeedLine> decoder,
+            Thread.Builder threads) {
         this.node = node;
         this.servers = servers;
         this.tls = tls;
         this.decoder = decoder;
+        this.silence = Executors.newSingleThreadScheduledExecutor(
+                threads.name("troupe-silence").factory());
     }
 
     /**
@@ -106,18 +111,27 @@ public final class ControlPlaneClient implements AutoCloseable {
      * @param tls presents this node's certificate and trusts the cluster's CA only; another one after a renewal
      */
     public static ControlPlaneClient connect(String node, ControlNodeAddresses servers, Supplier<SSLContext> tls) {
-        return connect(node, servers, tls, FeedLine::decode);
+        return connect(node, servers, tls, FeedLine::decode, Thread.ofPlatform().daemon());
     }
 
     /**
-     * As {@link #connect(String, ControlNodeAddresses, Supplier)}, for many workers in one JVM.
+     * As {@link #connect(String, ControlNodeAddresses, Supplier)}, on virtual threads, for many workers in one JVM.
      *
      * @param decoder {@link FeedLine#decode}, or a cache of its results; workers that get the same result share its object
      */
     public static ControlPlaneClient connect(
             String node, ControlNodeAddresses servers, Supplier<SSLContext> tls, Function<String, FeedLine> decoder) {
-        ControlPlaneClient plane = new ControlPlaneClient(node, servers, tls, decoder);
-        Thread.ofVirtual().name("troupe-feed").start(plane::run);
+        return connect(node, servers, tls, decoder, Thread.ofVirtual());
+    }
+
+    private static ControlPlaneClient connect(
+            String node,
+            ControlNodeAddresses servers,
+            Supplier<SSLContext> tls,
+            Function<String, FeedLine> decoder,
+            Thread.Builder threads) {
+        ControlPlaneClient plane = new ControlPlaneClient(node, servers, tls, decoder, threads);
+        threads.name("troupe-feed").start(plane::run);
         plane.silence.scheduleWithFixedDelay(plane::cutWhatIsSilent, 1, 1, TimeUnit.SECONDS);
         return plane;
     }
@@ -192,7 +206,8 @@ public final class ControlPlaneClient implements AutoCloseable {
         while (open) {
             List<String> all = servers.all();
             String address = all.get(Math.floorMod(next++, all.size()));
-            RestClient server = ControlNodeClients.createForFeed(address, tls.get(), connectTimeout());
+            RestClient server = ControlNodeClients.create(
+                    address, tls.get(), connectTimeout(), Thread.currentThread().isVirtual());
             try {
                 listen(server);
                 LOG.info("this node's certificate was renewed, reconnecting with it");

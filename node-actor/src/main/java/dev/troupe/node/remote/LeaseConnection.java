@@ -3,8 +3,6 @@ package dev.troupe.node.remote;
 import dev.troupe.api.Failures;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -56,11 +54,7 @@ final class LeaseConnection implements AutoCloseable {
             return client;
         }
         close();
-        RestClient.Builder builder = RestClient.builder(URI.create("https://" + address), current)
-                .anyAddress()
-                .version(HttpClient.Version.HTTP_2)
-                .connectTimeout(connectTimeout);
-        client = (virtualThreads ? builder.virtualThreads() : builder).build();
+        client = ControlNodeClients.create(address, current, connectTimeout, virtualThreads);
         return client;
     }
 

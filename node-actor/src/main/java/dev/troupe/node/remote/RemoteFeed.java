@@ -156,6 +156,14 @@ public final class RemoteFeed implements ChangeFeed {
         }
     }
 
+    /** In one step: an object that this node has just come to need can be older than the list. */
+    @Override
+    public Subscription follow(FeedFilter filter, Subscriber subscriber) {
+        synchronized (mirror) {
+            return ChangeFeed.super.follow(filter, subscriber);
+        }
+    }
+
     /** There is no history: from revision 0 all objects are sent first, from another one those that are newer. */
     @Override
     public Subscription subscribe(FeedFilter filter, long fromRevision, Subscriber subscriber) {

@@ -129,6 +129,23 @@ class RemoteFeedTest {
     }
 
     @Test
+    void aFollowerMissesNoOldObjectThatArrivesWhileItHearsTheExistingOnes() throws InterruptedException {
+        take(pod("ADDED", "a", 4), line("SYNCED", 5));
+        Thread reader = new Thread(() -> take(pod("ADDED", "old", 2)));
+        feed.follow(FeedFilter.of("pods"), change -> {
+            heard.add(change.object().key().name());
+            if (heard.size() == 1) {
+                reader.start();
+                while (reader.getState() == Thread.State.RUNNABLE) {
+                    Thread.onSpinWait();
+                }
+            }
+        });
+        reader.join();
+        assertThat(heard).containsExactly("a", "old");
+    }
+
+    @Test
     void refusesADeltaForAnotherVersion() {
         take(pod("ADDED", "a", 5), line("SYNCED", 5));
         String delta = """
