@@ -8,6 +8,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,6 +90,25 @@ class SliceChangesTest {
         pods.remove(7);
         put(900, true);
         assertThat(reconcile()).as("the new pod takes the place of the old one").isEqualTo(1);
+        assertThat(reconcile()).isZero();
+    }
+
+    /** Earlier releases sort addresses as texts, and an upgrade should not send all slices to all nodes. */
+    @Test
+    void slicesInAnotherOrderStayAsTheyAre() {
+        add(0, 150);
+        reconcile();
+        for (StoredObject stored : List.copyOf(slices.values())) {
+            ObjectNode slice = stored.tree();
+            List<JsonNode> asTexts = slice.path("endpoints")
+                    .valueStream()
+                    .sorted(Comparator.comparing(
+                            endpoint -> endpoint.at("/addresses/0").asText()))
+                    .toList();
+            slice.putArray("endpoints").addAll(asTexts);
+            store(slice);
+        }
+
         assertThat(reconcile()).isZero();
     }
 

@@ -154,12 +154,14 @@ class DeploymentControllerTest {
                 .isEqualTo("first");
     }
 
-    @Test
-    void recreatesOnlyWhenAllOldPodsAreGone() {
-        ResourceKey web = cluster.create(
-                        Builders.deployment("default", "web").replicas(2).recreate())
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recreatesOnlyWhenAllOldPodsAreGone(boolean fromTheStart) {
+        var deployment = Builders.deployment("default", "web").replicas(2);
+        ResourceKey web = cluster.create(fromTheStart ? deployment.recreate() : deployment)
                 .key();
         awaitComplete(web, 2);
+        cluster.edit(web, tree -> Json.child(tree, "spec").putObject("strategy").put("type", "Recreate"));
         List<StoredObject> old = cluster.committed("pods");
         old.forEach(
                 pod -> cluster.edit(pod.key(), tree -> Json.child(tree, "spec").put("nodeName", "n1")));

@@ -201,6 +201,20 @@ class ReplicaSetControllerTest {
     }
 
     @Test
+    void countsAllPodsAfterTheirBurst() {
+        ResourceKey web = start(Builders.replicaSet("default", "web").replicas(120));
+        await().until(() -> status(web).path("replicas").asInt() == 120);
+
+        pods().forEach(pod -> cluster.edit(pod.key(), tree -> PodBuilder.markReady(tree, true, clock.instant())));
+
+        await().untilAsserted(() -> {
+            clock.advance(Duration.ofMillis(100));
+            assertThat(status(web).path("readyReplicas").asInt()).isEqualTo(120);
+        });
+        assertThat(events.messages("SuccessfulCreate")).hasSize(120);
+    }
+
+    @Test
     void waitsForItsOwnWritesBeforeItDecidesAgain() {
         ResourceKey web = start(Builders.replicaSet("default", "web").replicas(1));
         awaitPods(1);
