@@ -1,10 +1,12 @@
 package dev.troupe.service;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.protocol.network.EndpointDrain;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,29 +25,52 @@ public final class EndpointDrainTracker implements EndpointDrain {
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(OTHER_NODES.toMillis(), TimeUnit.MILLISECONDS);
 
-    private final Map<String, Set<String>> services = new HashMap<>();
-    private final Map<String, Set<String>> pods = new HashMap<>();
+    private final Map<String, List<JsonNode>> services = new HashMap<>();
+
+    /** How many endpoints lead to each pod. */
+    private final Map<String, Integer> pods = new HashMap<>();
+
     private final Map<String, List<CompletableFuture<Void>>> waiting = new HashMap<>();
 
-    /** The table now forwards a Service's connections to these pods. */
-    synchronized void applied(String service, Set<String> uids) {
-        Set<String> before = services.getOrDefault(service, Set.of());
-        for (String uid : uids) {
-            pods.computeIfAbsent(uid, pod -> new HashSet<>()).add(service);
-        }
-        for (String uid : before) {
-            if (!uids.contains(uid)) {
-                pods.computeIfPresent(uid, (pod, all) -> all.remove(service) && all.isEmpty() ? null : all);
-                if (!pods.containsKey(uid) && waiting.containsKey(uid)) {
-                    waiting.remove(uid).forEach(waiter -> waiter.complete(null));
-                }
+    /**
+     * The table now forwards a Service's connections to the ready pods of these slices.
+     *
+     * @param slices those that are the same trees as last time are not read again
+     */
+    synchronized void applied(String service, List<JsonNode> slices) {
+        Set<JsonNode> gone = Collections.newSetFromMap(new IdentityHashMap<>());
+        gone.addAll(services.getOrDefault(service, List.of()));
+        for (JsonNode slice : slices) {
+            if (!gone.remove(slice)) {
+                readyPods(slice).forEach(uid -> pods.merge(uid, 1, Integer::sum));
             }
         }
-        if (uids.isEmpty()) {
+        gone.forEach(slice -> readyPods(slice).forEach(this::release));
+        if (slices.isEmpty()) {
             services.remove(service);
         } else {
-            services.put(service, Set.copyOf(uids));
+            services.put(service, slices);
         }
+    }
+
+    private void release(String uid) {
+        if (pods.computeIfPresent(uid, (pod, count) -> count == 1 ? null : count - 1) == null
+                && waiting.containsKey(uid)) {
+            waiting.remove(uid).forEach(waiter -> waiter.complete(null));
+        }
+    }
+
+    private static List<String> readyPods(JsonNode slice) {
+        List<String> uids = new ArrayList<>();
+        for (JsonNode endpoint : slice.path("endpoints")) {
+            String uid = endpoint.path("targetRef").path("uid").asText();
+            JsonNode conditions = endpoint.path("conditions");
+            boolean ending = conditions.path("terminating").asBoolean();
+            if (!uid.isEmpty() && !ending && conditions.path("ready").asBoolean(true)) {
+                uids.add(uid);
+            }
+        }
+        return uids;
     }
 
     @Override

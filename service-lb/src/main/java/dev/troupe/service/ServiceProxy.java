@@ -325,20 +325,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     }
 
     private void rotate(Map<String, Seen> seen) {
-        seen.forEach((name, now) -> {
-            Set<String> uids = new HashSet<>();
-            for (JsonNode slice : now.slices()) {
-                for (JsonNode endpoint : slice.path("endpoints")) {
-                    String uid = endpoint.path("targetRef").path("uid").asText();
-                    JsonNode conditions = endpoint.path("conditions");
-                    boolean ending = conditions.path("terminating").asBoolean();
-                    if (!uid.isEmpty() && !ending && conditions.path("ready").asBoolean(true)) {
-                        uids.add(uid);
-                    }
-                }
-            }
-            parts.rotation().applied(name, uids);
-        });
+        seen.forEach((name, now) -> parts.rotation().applied(name, now.slices()));
     }
 
     /** @param unanswered receives the Services whose health port could not be opened */

@@ -48,6 +48,14 @@ public record PodSummary(
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
     public static PodSummary of(StoredObject pod) {
+        return of(pod, null);
+    }
+
+    /**
+     * @param sibling lends its labels and its controller's uid if they are equal. A pass over thousands of pods then finds
+     *     them in the processor's cache.
+     */
+    public static PodSummary of(StoredObject pod, @Nullable PodSummary sibling) {
         PodView view = pod.asPod();
         PodStatusView status = view.status();
         ConditionView readiness = status.condition("Ready");
@@ -63,13 +71,14 @@ public record PodSummary(
         Instant returnedAt = lost ? readySince : loss.lastTransitionTime();
         ObjectHeader header = pod.header();
         ObjectMetaView metadata = view.metadata();
+        String controller = header.controllerUid();
         return new PodSummary(
                 pod.key(),
                 header.uid(),
-                header.labels(),
-                header.controllerUid(),
+                sibling != null && sibling.labels.equals(header.labels()) ? sibling.labels : header.labels(),
+                sibling != null && sibling.controllerUid.equals(controller) ? sibling.controllerUid : controller,
                 header.nodeName(),
-                status.phase(),
+                status.phase().intern(),
                 header.terminating(),
                 ready,
                 readySince,

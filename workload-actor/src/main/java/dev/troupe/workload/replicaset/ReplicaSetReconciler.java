@@ -44,8 +44,8 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     /** Between two statuses in a burst: each needs a look at all pods, and makes the Deployment write its own. */
     private static final Duration STATUS_PAUSE = Duration.ofMillis(100);
 
-    /** The pause of a set with more than 4,000 pods grows with them. */
-    private static final Duration PAUSE_PER_POD = Duration.ofNanos(25_000);
+    /** The pause of a set with more than 2,000 pods grows with them. */
+    private static final Duration PAUSE_PER_POD = Duration.ofNanos(50_000);
 
     private final Controller.Context context;
     private final ReplicatedKind kind;
@@ -54,6 +54,7 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     private final Map<ResourceKey, PodSummary> pods = new HashMap<>();
     private final ReplicaCauses causes = new ReplicaCauses();
     private final Burst burst;
+    private @Nullable PodSummary latest;
     private boolean quiet;
 
     /** Larger than 1 while a slow start goes on from one reconciliation to the next. */
@@ -79,7 +80,8 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         if (change.type() == Change.Type.DELETED) {
             causes.changed(pods.remove(change.object().key()), null, change.revision());
         } else {
-            PodSummary pod = PodSummary.of(change.object());
+            PodSummary pod = PodSummary.of(change.object(), latest);
+            latest = pod;
             causes.changed(pods.put(pod.key(), pod), pod, change.revision());
         }
         return true;
