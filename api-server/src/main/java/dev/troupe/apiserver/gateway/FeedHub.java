@@ -22,6 +22,9 @@ final class FeedHub {
 
     private static final int MAX_PAUSE_MILLIS = 1000;
 
+    /** More workers get the head only every other second. All versions wait at least five seconds for a line. */
+    private static final int MANY_WORKERS = 400;
+
     final FeedLoop loop;
     final WorkerObjects cluster;
     final TransferQueue transfers = new TransferQueue();
@@ -39,6 +42,7 @@ final class FeedHub {
     private boolean sharedChanged;
     private boolean flushScheduled;
     private int secondsIdle;
+    private int seconds;
     private boolean stopped;
 
     /** @param keptDeletions a worker that is more deletions behind must connect again */
@@ -173,8 +177,10 @@ final class FeedHub {
         loop.schedule(HEAD_MILLIS, this::secondPassed);
         transfers.secondPassed();
         List.copyOf(senders.values()).forEach(FeedSender::secondPassed);
-        heartbeatDue = true;
-        requestBookmark();
+        if (senders.size() <= MANY_WORKERS || ++seconds % 2 == 0) {
+            heartbeatDue = true;
+            requestBookmark();
+        }
     }
 
     private void stop() {

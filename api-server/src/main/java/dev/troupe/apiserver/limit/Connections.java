@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Limits the connections to a server, including those in the TLS handshake. At the limit, a new connection replaces one
  * without active requests: preferably an unauthenticated one, and of these the one that has been idle for longest. So a
  * client that opens too many connections loses them to others, and a watch is never closed.
- * Nor is a node's connection, which is idle between the requests for its lease.
+ * A node's connection, which is idle between the requests for its lease, goes last.
  */
 @ChannelHandler.Sharable
 public final class Connections extends ChannelInboundHandlerAdapter {
@@ -119,6 +119,9 @@ public final class Connections extends ChannelInboundHandlerAdapter {
 
         /** Whether to close this idle connection before another idle one. */
         private boolean goesBefore(Use other) {
+            if (ofNode != other.ofNode) {
+                return other.ofNode;
+            }
             return known == other.known ? quietSince - other.quietSince < 0 : other.known;
         }
     }
@@ -157,7 +160,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     private @Nullable Use quietest() {
         Use found = null;
         for (Use use : open) {
-            if (use.isQuiet() && !use.ofNode && (found == null || use.goesBefore(found))) {
+            if (use.isQuiet() && (found == null || use.goesBefore(found))) {
                 found = use;
             }
         }

@@ -15,13 +15,13 @@ final class ControlNodeClients {
      *
      * @param address {@code host:port}
      * @param tls presents this node's certificate and trusts the cluster's CA only
-     * @param virtualThreads only for many workers in one JVM: a virtual thread waits for others that compute or read files
+     * @param oneOfMany whether many workers share the JVM
      */
-    static RestClient create(String address, SSLContext tls, Duration connectTimeout, boolean virtualThreads) {
+    static RestClient create(String address, SSLContext tls, Duration connectTimeout, boolean oneOfMany) {
         RestClient.Builder builder = RestClient.builder(URI.create("https://" + address), tls)
                 .anyAddress()
                 .version(HttpClient.Version.HTTP_2)
                 .connectTimeout(connectTimeout);
-        return (virtualThreads ? builder.virtualThreads() : builder).build();
+        return (oneOfMany ? builder.singleThread() : builder).build();
     }
 }

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 final class LeaseConnection implements AutoCloseable {
     private final String address;
     private final Supplier<SSLContext> tls;
-    private final boolean virtualThreads;
+    private final boolean oneOfMany;
     private @Nullable RestClient client;
     private boolean connected;
     private int timeouts;
 
     /** @param address {@code host:port} */
-    LeaseConnection(String address, Supplier<SSLContext> tls, boolean virtualThreads) {
+    LeaseConnection(String address, Supplier<SSLContext> tls, boolean oneOfMany) {
         this.address = address;
         this.tls = tls;
-        this.virtualThreads = virtualThreads;
+        this.oneOfMany = oneOfMany;
     }
 
     /** Whether a request needs no handshake. */
@@ -54,7 +54,7 @@ final class LeaseConnection implements AutoCloseable {
             return client;
         }
         close();
-        client = ControlNodeClients.create(address, current, connectTimeout, virtualThreads);
+        client = ControlNodeClients.create(address, current, connectTimeout, oneOfMany);
         return client;
     }
 

@@ -21,6 +21,9 @@ final class FleetLoad {
     private static final ResourceKey CHANGED = new ResourceKey(Resources.ENDPOINT_SLICES, Objects.NAMESPACE, "changed");
     private static final int FULL_SLICE = 100;
     private static final int CALLERS = 8;
+    private static final int DEPLOYMENTS_AT_ONCE = 10;
+    private static final int STARTING_PODS = 300;
+    private static final Duration PACE = Duration.ofMillis(250);
     private static final Duration LOOKS = Duration.ofSeconds(2);
     private static final Duration QUICK_LOOKS = Duration.ofMillis(20);
 
@@ -51,15 +54,21 @@ final class FleetLoad {
                 "endpoints":[%2$s]}""".formatted(CHANGED.name(), endpoints()));
     }
 
-    /** Shares this many pods among the Deployments; returns when all are Ready. */
+    /** Shares this many pods among the Deployments, as fast as the fleet starts them; returns when all are Ready. */
     void scaleTo(int total) throws IOException, InterruptedException {
-        pods = total;
-        Load.run(services, CALLERS, i -> {
-                    int replicas = total / services + (i < total % services ? 1 : 0);
-                    client.patch(DEPLOYMENTS + "/app-" + i, "{\"spec\":{\"replicas\":" + replicas + "}}");
-                })
-                .demand();
+        int before = pods;
+        for (int i = 0; i < services; i++) {
+            if (i % DEPLOYMENTS_AT_ONCE == 0) {
+                Waiting.until("containers", pods - STARTING_PODS, PACE, fleet::containers);
+            }
+            client.patch(DEPLOYMENTS + "/app-" + i, "{\"spec\":{\"replicas\":" + share(total, i) + "}}");
+            pods += share(total, i) - share(before, i);
+        }
         awaitPods();
+    }
+
+    private int share(int total, int deployment) {
+        return total / services + (deployment < total % services ? 1 : 0);
     }
 
     /** Asks the workers first, which costs the control node nothing. */

@@ -106,6 +106,12 @@ public final class RestClient implements AutoCloseable {
             return this;
         }
 
+        /** For thousands of clients: each does its work on the one thread that it has anyway. */
+        public Builder singleThread() {
+            http.executor(Runnable::run);
+            return this;
+        }
+
         /** @param token empty for none */
         public Builder bearerToken(String token) {
             if (!token.isEmpty()) {

@@ -6,7 +6,7 @@ package dev.troupe.protocol.node;
  *
  * <ul>
  *   <li>{@code GET feed}: an endless stream of JSON lines. First all existing objects as {@code ADDED}, then
- *       {@code SYNCED}, then changes; {@code HEAD} once a second and on request. {@code ?atLeast=REVISION} waits until
+ *       {@code SYNCED}, then changes; {@code HEAD} every one or two seconds and on request. {@code ?atLeast=REVISION} waits until
  *       this control node has applied that revision. Intermediate versions of an object may be left out. See also
  *       {@link #RESUME} and {@link #DELTAS}, which control nodes of earlier versions ignore.
  *   <li>{@code GET head}: the committed head. The feed then sends a {@code HEAD} line with at least this revision.

@@ -21,6 +21,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A JVM of workers. It answers each line of {@link FleetJvm} with a number, and ends with its input. */
 public final class FleetMain {
+    /**
+     * One thread for all agents, so that their work cannot starve the leases and the feeds. Their looks at the runtime send
+     * nothing, and are rare here.
+     */
+    private static final String SETTINGS = """
+            pekko.actor.provider = local
+            pekko.actor.default-dispatcher.fork-join-executor { parallelism-min = 1, parallelism-max = 1 }
+            troupe.node.relist-interval = 1h
+            """;
+
     private static final IpAddress NOWHERE = IpAddress.parse("192.0.2.1");
 
     private final List<FleetWorker> workers = new ArrayList<>();
@@ -49,9 +59,7 @@ public final class FleetMain {
 
     private static FleetMain start(List<String> arguments) throws IOException {
         ActorSystem<Void> system = ActorSystem.create(
-                Behaviors.empty(),
-                "troupe",
-                ConfigFactory.parseString("pekko.actor.provider = local").withFallback(ConfigFactory.load()));
+                Behaviors.empty(), "troupe", ConfigFactory.parseString(SETTINGS).withFallback(ConfigFactory.load()));
         return new FleetMain(new FleetWorker.Shared(
                 system,
                 arguments.subList(2, arguments.size()),

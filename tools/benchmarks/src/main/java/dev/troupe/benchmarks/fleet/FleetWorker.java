@@ -25,6 +25,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -32,6 +34,8 @@ import org.apache.pekko.actor.typed.Props;
 /** One worker: the lease, the stream and the agent of a real one. It has no pod network, no volumes and no port. */
 final class FleetWorker {
     private static final InstantSource CLOCK = InstantSource.system();
+
+    private static final Executor FILES = Executors.newSingleThreadExecutor();
 
     private static final Config MACHINE = ConfigFactory.parseString("""
             labels.%s = %s
@@ -79,7 +83,7 @@ final class FleetWorker {
                 lease,
                 EndpointDrain.NONE,
                 CLOCK,
-                Thread::startVirtualThread,
+                FILES,
                 ready);
         shared.system().systemActorOf(NodeAgentSupervisor.create(parts), name, Props.empty());
         reachability = new Reachability(lease, control.feed()::catchUp, _ -> true);
