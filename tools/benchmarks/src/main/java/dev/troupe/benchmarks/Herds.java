@@ -4,6 +4,7 @@ import static dev.troupe.benchmarks.ScaleBenchmark.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.client.Watch;
@@ -44,17 +45,31 @@ final class Herds {
         cluster.restartFirstNode();
         double up = Waiting.secondsSince(begin);
         try (Bystander bystander = bystander()) {
+            Waiting.until("answers of the API", 1, Duration.ZERO, this::answers);
+            double answering = Waiting.secondsSince(begin) - up;
             load.changeEndpoint();
             double back = Waiting.secondsSince(begin) - up;
             Thread.sleep(AFTERMATH);
             print(
-                    "scale workers=%d restart.ready.s=%.1f restart.allBack.s=%.1f healthyLost=%d peakResident.MiB=%.0f %s",
+                    "scale workers=%d restart.ready.s=%.1f restart.firstAnswer.s=%.1f restart.allBack.s=%.1f healthyLost=%d peakResident.MiB=%.0f %s",
                     fleet.size(),
                     up,
+                    answering,
                     back,
                     lostSince(killedAt, Set.of()),
                     ControlNodeUse.peakMebibytes(cluster.pid()),
                     bystander.line());
+        }
+    }
+
+    /** A new connection waits behind those of the workers. */
+    private long answers() throws InterruptedException {
+        try {
+            load.touch();
+            return 1;
+        } catch (IOException e) {
+            System.err.println("bench: " + Failures.text(e));
+            return 0;
         }
     }
 

@@ -46,6 +46,9 @@ final class ScaleBenchmark implements Callable<Integer> {
     @Option(names = "--services", paramLabel = "N", description = "The Services beside the workers (default: 2000).")
     private int services = 2000;
 
+    @Option(names = "--pods", paramLabel = "N", description = "The pods of each worker (default: 30).")
+    private int pods = 30;
+
     @Option(names = "--nodes", paramLabel = "N", description = "The control nodes of the workers (default: 1).")
     private int nodes = 1;
 
@@ -80,7 +83,7 @@ final class ScaleBenchmark implements Callable<Integer> {
             try (Fleet fleet = Fleet.open(client, cluster)) {
                 FleetLoad load = new FleetLoad(client, fleet, services);
                 load.create();
-                WorkerCosts costs = new WorkerCosts(cluster, fleet, load, Duration.ofSeconds(seconds));
+                WorkerCosts costs = new WorkerCosts(cluster, fleet, load, pods, Duration.ofSeconds(seconds));
                 Herds herds = new Herds(cluster, fleet, load);
                 for (int size : sizes) {
                     Instant registered = costs.measure(size);

@@ -16,7 +16,6 @@ import java.time.Instant;
 
 /** What workers, their pods and the change of an endpoint cost the first control node, while a fleet grows. */
 final class WorkerCosts {
-    private static final int PODS_A_WORKER = 30;
     private static final int CHANGES = 20;
     private static final double KIB = 1024;
     private static final double MICROS_A_MILLI = 1000;
@@ -28,15 +27,17 @@ final class WorkerCosts {
     private final NodeProcesses node;
     private final Fleet fleet;
     private final FleetLoad load;
+    private final int podsOfAWorker;
     private final Duration idleTime;
     private final ControlNodeUse withoutWorkers;
 
     /** Measures the node without workers. */
-    WorkerCosts(BenchCluster cluster, Fleet fleet, FleetLoad load, Duration idleTime)
+    WorkerCosts(BenchCluster cluster, Fleet fleet, FleetLoad load, int podsOfAWorker, Duration idleTime)
             throws IOException, InterruptedException {
         this.node = cluster.processes();
         this.fleet = fleet;
         this.load = load;
+        this.podsOfAWorker = podsOfAWorker;
         this.idleTime = idleTime;
         this.withoutWorkers = idle();
         print("scale workers=0 idle.percent=%.1f", withoutWorkers.percent());
@@ -47,7 +48,7 @@ final class WorkerCosts {
         int added = workers - fleet.size();
         long heap = addWorkers(workers, added);
         Instant registered = Instant.now().plusSeconds(1);
-        addPods(workers, added * PODS_A_WORKER, heap);
+        addPods(workers, added * podsOfAWorker, heap);
         ControlNodeUse idle = idle();
         ControlNodeUse ofWorkers = idle.above(withoutWorkers);
         print(
@@ -80,13 +81,13 @@ final class WorkerCosts {
 
     private void addPods(int workers, int added, long heapBefore) throws IOException, InterruptedException {
         ControlNodeUse before = ControlNodeUse.of(node);
-        load.scaleTo(workers * PODS_A_WORKER);
+        load.scaleTo(workers * podsOfAWorker);
         ControlNodeUse used = ControlNodeUse.of(node).since(before);
         long heap = LiveHeap.bytes(node.jvm());
         print(
                 "scale workers=%d pods=%d ready/s=%.0f cpuOfAPod.ms=%.1f heapOfAPod.KiB=%.1f liveHeap.MiB=%.0f resident.MiB=%.0f",
                 workers,
-                workers * PODS_A_WORKER,
+                workers * podsOfAWorker,
                 added / used.seconds(),
                 used.cpuMillis() / added,
                 (heap - heapBefore) / KIB / added,
