@@ -1,38 +1,73 @@
 package dev.troupe.apiserver.limit;
 
 import io.netty.channel.Channel;
-import io.netty.channel.EventLoop;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 
 /**
- * Accepts connections no faster than the event loops serve them. A TLS handshake takes a loop's time, and a loop serves all
+ * Passes connections on no faster than the event loops serve them. A TLS handshake takes a loop's time, and a loop serves all
  * sockets that are ready before it does anything else: when a thousand workers connect at once, every other request would wait
- * for all their handshakes. So after a few connections, the next ones stay in the kernel's queue until a loop has looked at
- * its sockets again. Confined to the accepting thread.
+ * for all their handshakes. So after a few connections, the next ones wait until a loop has looked at its sockets again.
+ *
+ * <p>The newest goes first: a client that arrives during a herd is served at once, and the oldest may have given up already.
+ * Confined to the accepting thread.
  */
 final class AcceptPace {
     static final int AT_ONCE = 8;
+    static final int MOST_WAITING = 2048;
 
-    private int accepted;
+    private final BiPredicate<ChannelHandlerContext, Channel> serve;
+    private final Runnable overflow;
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private int passed;
+
+    private record Waiting(ChannelHandlerContext server, Channel connection) {}
 
     /**
-     * @param server the channel that listens
-     * @param connection the one that it has just passed to an event loop
+     * @param serve passes a connection to an event loop; false if it has closed it instead
+     * @param overflow runs when the oldest connection was closed because too many wait
      */
-    void accepted(Channel server, Channel connection) {
-        if (++accepted < AT_ONCE || !server.isActive()) {
-            return;
+    AcceptPace(BiPredicate<ChannelHandlerContext, Channel> serve, Runnable overflow) {
+        this.serve = serve;
+        this.overflow = overflow;
+    }
+
+    void accepted(ChannelHandlerContext server, Channel connection) {
+        waiting.addLast(new Waiting(server, connection));
+        if (waiting.size() > MOST_WAITING) {
+            waiting.removeFirst().connection().unsafe().closeForcibly();
+            overflow.run();
         }
-        EventLoop loop;
+        pass();
+    }
+
+    private void pass() {
+        while (passed < AT_ONCE && !waiting.isEmpty()) {
+            Waiting next = waiting.removeLast();
+            if (!next.server().channel().isActive()) {
+                next.connection().unsafe().closeForcibly();
+            } else if (serve.test(next.server(), next.connection()) && ++passed == AT_ONCE) {
+                resumeAfterLoopOf(next);
+            }
+        }
+    }
+
+    private void resumeAfterLoopOf(Waiting last) {
         try {
-            loop = connection.eventLoop();
-        } catch (IllegalStateException notServed) {
-            return;
+            // A loop reads its sockets before a scheduled task.
+            last.connection()
+                    .eventLoop()
+                    .schedule(() -> {}, 0, TimeUnit.NANOSECONDS)
+                    .addListener(served -> last.server().executor().execute(() -> {
+                        passed = 0;
+                        pass();
+                    }));
+        } catch (IllegalStateException | RejectedExecutionException noLoop) {
+            passed = 0;
         }
-        accepted = 0;
-        server.config().setAutoRead(false);
-        // A loop reads its sockets before a scheduled task.
-        loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS)
-                .addListener(served -> server.config().setAutoRead(true));
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.apiserver.limit;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.httpproxy.TcpKeepAlive;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.UserInfo;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 @ChannelHandler.Sharable
 public final class Connections extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "api-server");
     private static final AttributeKey<Use> USE = AttributeKey.valueOf(Connections.class, "use");
     private static final long LOOK_MILLIS = 20;
 
@@ -46,7 +48,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     private final long idleNanos;
     private final LongSupplier clock;
     private final Set<Use> open = new HashSet<>();
-    private final AcceptPace pace = new AcceptPace();
+    private final AcceptPace pace = new AcceptPace(this::admit, this::overflowed);
     private long toldAt;
 
     /**
@@ -130,15 +132,27 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel channel = (Channel) message;
-        Use made = new Use(channel, clock);
+        channel.attr(USE).set(new Use(channel, clock));
+        pace.accepted(context, channel);
+    }
+
+    private void overflowed() {
+        FAILURES.warn("serve", "a connection", "more than " + AcceptPace.MOST_WAITING + " wait for their handshake");
+    }
+
+    private boolean admit(ChannelHandlerContext context, Channel channel) {
+        Use made = channel.attr(USE).get();
         Use leaving = null;
         synchronized (this) {
             if (open.size() >= most) {
                 leaving = quietest();
+                if (leaving != null && !leaving.known && made.goesBefore(leaving)) {
+                    leaving = null; // this one has waited, and must not replace a newer one
+                }
                 tell(leaving == null ? "refused a connection" : "closed an idle connection for a new one");
                 if (leaving == null) {
                     channel.unsafe().closeForcibly();
-                    return;
+                    return false;
                 }
                 open.remove(leaving);
             }
@@ -147,14 +161,13 @@ public final class Connections extends ChannelInboundHandlerAdapter {
         if (leaving != null) {
             TcpKeepAlive.cut(leaving.channel);
         }
-        channel.attr(USE).set(made);
         channel.closeFuture().addListener(closed -> {
             synchronized (this) {
                 open.remove(made);
             }
         });
-        context.fireChannelRead(message);
-        pace.accepted(context.channel(), channel);
+        context.fireChannelRead(channel);
+        return true;
     }
 
     private @Nullable Use quietest() {

@@ -8,8 +8,10 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ConnectionsTest {
@@ -56,17 +58,27 @@ class ConnectionsTest {
     }
 
     @Test
-    void aHerdOfConnectionsWaitsForTheEventLoop() {
-        for (int i = 1; i < AcceptPace.AT_ONCE; i++) {
-            accept(ADDRESS);
-        }
-        assertThat(server.config().isAutoRead()).isTrue();
+    void aHerdOfConnectionsWaitsForTheEventLoopAndTheNewestGoesFirst() {
+        List<Accepted> herd = Stream.generate(() -> accept(ADDRESS))
+                .limit(3L * AcceptPace.AT_ONCE)
+                .toList();
+        assertThat(server.inboundMessages()).containsExactlyElementsOf(herd.subList(0, AcceptPace.AT_ONCE));
+        server.inboundMessages().clear();
 
-        Accepted last = accept(ADDRESS);
-        assertThat(server.config().isAutoRead()).isFalse();
+        herd.get(AcceptPace.AT_ONCE - 1).runPendingTasks();
+        server.runPendingTasks();
 
-        last.runPendingTasks();
-        assertThat(server.config().isAutoRead()).isTrue();
+        assertThat(server.inboundMessages())
+                .containsExactlyElementsOf(herd.reversed().subList(0, AcceptPace.AT_ONCE));
+    }
+
+    @Test
+    void theOldestOfTooManyWaitingConnectionsIsClosed() {
+        List<Accepted> herd = Stream.generate(() -> accept(ADDRESS))
+                .limit(AcceptPace.AT_ONCE + AcceptPace.MOST_WAITING + 1L)
+                .toList();
+
+        assertThat(herd).filteredOn(each -> !each.isOpen()).containsExactly(herd.get(AcceptPace.AT_ONCE));
     }
 
     @Test
