@@ -314,12 +314,8 @@ class ITRestart {
     }
 
     private long postmaster() throws IOException {
-        try (var files = Files.walk(cluster.directory())) {
-            var file = files.filter(each -> each.endsWith("postmaster.pid"))
-                    .findFirst()
-                    .orElseThrow();
-            return Long.parseLong(Files.readAllLines(file).getFirst().strip());
-        }
+        var file = cluster.directory().resolve("node-1/database/data/postmaster.pid");
+        return Long.parseLong(Files.readAllLines(file).getFirst().strip());
     }
 
     @Test
