@@ -92,7 +92,13 @@ public final class Namespaces implements AutoCloseable {
         Stream.of(commands)
                 .flatMap(command ->
                         families.stream().map(family -> family.text(command)).distinct())
+                .map(Namespaces::usableAtOnce)
                 .forEach(command -> HostProgram.run(("ip -n " + namespace + " " + command).split(" ")));
+    }
+
+    /** Even with {@code accept_dad=0}, an IPv6 address is tentative for a moment, and no socket can bind to it. */
+    private static String usableAtOnce(String command) {
+        return command.startsWith("addr add ") && command.contains(":") ? command + " nodad" : command;
     }
 
     public static String run(String namespace, String... command) {

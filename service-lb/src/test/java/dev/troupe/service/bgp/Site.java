@@ -22,7 +22,7 @@ public final class Site implements AutoCloseable {
                 ip -n %2$s link set port%1$d master br0 up
                 echo 0 >/proc/sys/net/ipv6/conf/eth0/accept_dad
                 ip addr add 10.0.0.%1$d/24 dev eth0
-                ip addr add fd00::%1$d/64 dev eth0
+                ip addr add fd00::%1$d/64 dev eth0 nodad
                 ip link set eth0 up
                 """.formatted(machine, namespace(SWITCH)));
         }

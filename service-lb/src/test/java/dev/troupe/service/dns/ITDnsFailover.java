@@ -15,7 +15,6 @@ import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.plan.DnsFailoverScript;
 import dev.troupe.service.plan.NftFamily;
 import dev.troupe.service.plan.PeerMachine;
-import dev.troupe.testkit.HostProgram;
 import dev.troupe.testkit.InNamespace;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -53,8 +52,9 @@ import org.xbill.DNS.Type;
 class ITDnsFailover {
     private static final int TIMEOUT_MILLIS = 500;
 
-    private final String link = "dns-l-" + ProcessHandle.current().pid();
-    private final String pod = "dns-p-" + ProcessHandle.current().pid();
+    private final Namespaces network;
+    private final String link;
+    private final String pod;
     private final List<Node> nodes;
     private final Node first;
     private final Addressing at;
@@ -70,6 +70,9 @@ class ITDnsFailover {
 
     ITDnsFailover(IpFamily family) {
         at = new Addressing(family);
+        network = new Namespaces(family);
+        link = network.add("dns-l");
+        pod = network.add("dns-p");
         dnsAddress = at.address("10.96.0.10");
         nameServer = new InetSocketAddress(dnsAddress.toInetAddress(), 53);
         nodes = List.of(new Node(1), new Node(2), new Node(3));
@@ -87,17 +90,17 @@ class ITDnsFailover {
 
         Node(int number) {
             this.number = number;
-            this.namespace = "dns-" + number + "-" + ProcessHandle.current().pid();
+            this.namespace = number == 1 ? network.addRouter("dns-1") : network.add("dns-" + number);
             IpAddress address = at.address("10.89." + number + ".0");
             this.machine = new PeerMachine("node-" + number, address, address);
         }
 
         void connect() {
-            ip(namespace, "link add overlay0 type veth peer name n" + number + " netns " + link);
-            ip(link, "link set n" + number + " master br0 up");
-            ip(namespace, "addr add 10.89." + number + ".0/16 dev overlay0");
-            ip(namespace, "link set overlay0 up");
-            ip(namespace, "addr add 10.96.0.10/32 dev lo");
+            network.ip(namespace, "link add overlay0 type veth peer name n" + number + " netns " + link);
+            network.ip(link, "link set n" + number + " master br0 up");
+            network.ip(namespace, "addr add 10.89." + number + ".0/16 dev overlay0");
+            network.ip(namespace, "link set overlay0 up");
+            network.ip(namespace, "addr add 10.96.0.10/32 dev lo");
         }
 
         void start() throws Exception {
@@ -137,33 +140,19 @@ class ITDnsFailover {
 
     @BeforeEach
     void connect() throws Exception {
-        for (String namespace : namespaces()) {
-            HostProgram.run("ip", "netns", "add", namespace);
-            Namespaces.run(namespace, "sysctl", "-qw", "net.ipv6.conf.default.accept_dad=0");
-            ip(namespace, "link set lo up");
-        }
-        ip(link, "link add br0 up type bridge");
+        network.ip(link, "link add br0 up type bridge");
         for (Node node : nodes) {
             node.connect();
             node.start();
             node.load();
         }
-        ip(first.namespace, "link add pods0 up type veth peer name eth0 netns " + pod);
-        ip(first.namespace, "addr add 10.89.1.129/25 dev pods0");
-        HostProgram.run(
-                "ip",
-                "netns",
-                "exec",
-                first.namespace,
-                "sysctl",
-                "-qw",
-                "net.ipv4.ip_forward=1",
-                "net.ipv6.conf.all.forwarding=1");
-        ip(pod, "addr add 10.89.1.130/25 dev eth0");
-        ip(pod, "link set eth0 up");
-        ip(pod, "route add default via 10.89.1.129");
-        ip(nodes.get(1).namespace, "route add 10.89.1.128/25 via 10.89.1.0");
-        ip(nodes.get(2).namespace, "route add 10.89.1.128/25 via 10.89.1.0");
+        network.ip(first.namespace, "link add pods0 up type veth peer name eth0 netns " + pod);
+        network.ip(first.namespace, "addr add 10.89.1.129/25 dev pods0");
+        network.ip(pod, "addr add 10.89.1.130/25 dev eth0");
+        network.ip(pod, "link set eth0 up");
+        network.ip(pod, "route add default via 10.89.1.129");
+        network.ip(nodes.get(1).namespace, "route add 10.89.1.128/25 via 10.89.1.0");
+        network.ip(nodes.get(2).namespace, "route add 10.89.1.128/25 via 10.89.1.0");
         lasting = in(pod, DatagramSocket::new);
         opened.add(lasting);
         awaitAnswersOf(1);
@@ -174,7 +163,7 @@ class ITDnsFailover {
         for (AutoCloseable part : opened) {
             part.close();
         }
-        namespaces().forEach(namespace -> HostProgram.run("ip", "netns", "delete", namespace));
+        network.close();
     }
 
     @Test
@@ -195,13 +184,8 @@ class ITDnsFailover {
     }
 
     private String serving() {
-        return HostProgram.run(
-                "ip",
-                "netns",
-                "exec",
-                first.namespace,
-                "nft",
-                NftFamily.of(at.family()).fill("list set $ip troupe_dns serving"));
+        return Namespaces.run(
+                first.namespace, "nft", NftFamily.of(at.family()).fill("list set $ip troupe_dns serving"));
     }
 
     @Test
@@ -222,7 +206,7 @@ class ITDnsFailover {
         first.crash();
         awaitAnswersOf(2);
 
-        ip(link, "link set n2 down");
+        network.ip(link, "link set n2 down");
 
         awaitAnswersOf(3);
     }
@@ -230,7 +214,7 @@ class ITDnsFailover {
     @Test
     void withoutAnyServerQueriesAreNotRefused() {
         nodes.forEach(Node::crash);
-        ip(link, "link set n1 down");
+        network.ip(link, "link set n1 down");
         await().atMost(Duration.ofMinutes(1)).until(() -> !serving().contains("elements"));
 
         assertThatThrownBy(() -> in(pod, this::askByTcp)).hasCauseInstanceOf(SocketTimeoutException.class);
@@ -243,7 +227,7 @@ class ITDnsFailover {
         nodes.get(1).crash();
         await().atMost(Duration.ofMinutes(1)).until(probe);
 
-        ip(link, "link set n2 down");
+        network.ip(link, "link set n2 down");
 
         assertThat(probe.call()).isFalse();
     }
@@ -303,17 +287,9 @@ class ITDnsFailover {
         return answer.getSection(Section.ANSWER).getFirst().rdataToString();
     }
 
-    private List<String> namespaces() {
-        return List.of(link, pod, first.namespace, nodes.get(1).namespace, nodes.get(2).namespace);
-    }
-
     private static <T> T in(String namespace, Callable<T> work) throws ExecutionException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(work);
         new InNamespace(namespace).execute(task);
         return task.get();
-    }
-
-    private void ip(String namespace, String command) {
-        HostProgram.run(("ip -n " + namespace + " " + at.text(command)).split(" "));
     }
 }

@@ -92,7 +92,7 @@ class ITOverlayFamilies {
             String address = side.vtep().underlayAddress();
             number++;
             side.run("sysctl -qw net.ipv6.conf.all.forwarding=1 net.ipv6.conf.eth0.accept_dad=0");
-            side.run("ip addr add " + address + (address.contains(":") ? "/64" : "/24") + " dev eth0");
+            side.run("ip addr add " + address + (address.contains(":") ? "/64 nodad" : "/24") + " dev eth0");
             side.run("ip link set eth0 up");
             side.run("ip link set lo up");
             side.run("ip link add pod type bridge");
