@@ -95,7 +95,8 @@ class CertificateYearTest {
                             control.tls(identity),
                             Duration.ofMillis(50),
                             Duration.ofSeconds(10),
-                            left -> renewals.incrementAndGet())) {
+                            left -> renewals.incrementAndGet(),
+                            Thread.ofPlatform().daemon())) {
                 CertificateRenewal renewal =
                         new CertificateRenewal("w1", identity, control.pki().trusted(), plane);
                 hears(control, plane, "first");

@@ -124,7 +124,8 @@ class WorkerFailoverTest {
                     control.tls(control.worker(WORKER)),
                     Duration.ofMillis(200),
                     Duration.ofSeconds(1),
-                    left -> renewals.incrementAndGet())) {
+                    left -> renewals.incrementAndGet(),
+                    Thread.ofPlatform().daemon())) {
                 await().atMost(TIMEOUT).until(() -> renewals.get() > 3);
                 assertThat(lease.leftNanos()).isLessThanOrEqualTo(ControlNodesUnderTest.LEASE.toNanos());
                 control.stop(0);

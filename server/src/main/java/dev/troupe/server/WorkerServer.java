@@ -73,14 +73,15 @@ public final class WorkerServer {
 
         LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         Watchdog watchdog = Watchdog.of(config);
-        WorkerLease renewals = WorkerLease.keepOnOwnThreads(
+        WorkerLease renewals = WorkerLease.keep(
                 node.name(),
                 lease,
                 servers,
                 tls,
                 config.getDuration("troupe.worker.renew-interval"),
                 config.getDuration("troupe.worker.renew-timeout"),
-                left -> watchdog.renewed(lease));
+                left -> watchdog.renewed(lease),
+                Thread.ofPlatform().daemon());
         ControlPlaneClient control = ControlPlaneClient.connect(node.name(), servers, tls);
         RemoteFeed feed = control.feed();
 

@@ -97,12 +97,13 @@ public final class WorkerLease implements AutoCloseable {
     }
 
     /**
-     * Starts to renew the lease on virtual threads, until it is closed. For many workers in one JVM.
+     * Starts to renew the lease, until it is closed.
      *
      * @param tls presents this node's certificate; returns another context when that is renewed
      * @param interval between two renewals, unless the control nodes ask for a longer one
      * @param timeout of a request to one control node
      * @param renewed receives the remaining time of the lease in nanoseconds at each renewal
+     * @param threads platform threads on a node with real pods: a virtual thread would wait for others that compute
      */
     public static WorkerLease keep(
             String node,
@@ -111,26 +112,11 @@ public final class WorkerLease implements AutoCloseable {
             Supplier<SSLContext> tls,
             Duration interval,
             Duration timeout,
-            LongConsumer renewed) {
-        return new WorkerLease(node, lease, servers, tls, interval, timeout, renewed, Thread.ofVirtual()).start();
-    }
-
-    /** As {@link #keep}, for a node with real pods: a virtual thread would wait for others that compute. */
-    public static WorkerLease keepOnOwnThreads(
-            String node,
-            LocalNodeLease lease,
-            ControlNodeAddresses servers,
-            Supplier<SSLContext> tls,
-            Duration interval,
-            Duration timeout,
-            LongConsumer renewed) {
-        Thread.Builder own = Thread.ofPlatform().daemon();
-        return new WorkerLease(node, lease, servers, tls, interval, timeout, renewed, own).start();
-    }
-
-    private WorkerLease start() {
-        thread.start();
-        return this;
+            LongConsumer renewed,
+            Thread.Builder threads) {
+        WorkerLease renewals = new WorkerLease(node, lease, servers, tls, interval, timeout, renewed, threads);
+        renewals.thread.start();
+        return renewals;
     }
 
     private void run() {

@@ -67,7 +67,8 @@ final class FleetWorker {
                 () -> tls,
                 config.getDuration("troupe.worker.renew-interval"),
                 config.getDuration("troupe.worker.renew-timeout"),
-                _ -> {});
+                _ -> {},
+                Thread.ofVirtual());
         control = ControlPlaneClient.connect(name, servers, () -> tls, shared.lines()::decode);
         runtime = new SimulatedRuntime(IpNetwork.parse(joined.podSubnet()));
         NodeAgentSettings settings = settings(joined, folder, config);
