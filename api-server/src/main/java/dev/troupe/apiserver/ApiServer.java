@@ -5,6 +5,7 @@ import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.limit.RequestLimits;
+import dev.troupe.apiserver.limit.WorkerAddresses;
 import dev.troupe.authentication.AuthorityWatch;
 import dev.troupe.authentication.ClientCertificates;
 import dev.troupe.authentication.Tls;
@@ -90,7 +91,8 @@ public final class ApiServer {
     public static CompletionStage<ApiServer> start(ApiServerSettings settings, ApiServerPorts ports) {
         Auditor auditor =
                 Auditor.open(settings.audit(), settings.fullAccessGroups(), ports.roles(), ports.feed(), ports.clock());
-        Connections connections = new Connections(settings.limits(), System::nanoTime);
+        Connections connections =
+                new Connections(settings.limits(), new WorkerAddresses(ports.feed()), System::nanoTime);
         RequestLimits limits = new RequestLimits(settings.limits(), System::nanoTime);
         FlowControl flows =
                 new FlowControl(ports.feed(), limits, settings.limits().requests(), System::nanoTime);

@@ -28,6 +28,7 @@ final class FeedHub {
     final FeedLoop loop;
     final WorkerObjects cluster;
     final TransferQueue transfers = new TransferQueue();
+    final WriteWindow window = new WriteWindow();
 
     private final int keptDeletions;
     private final List<ChangeFeed.Subscription> subscriptions = new ArrayList<>();

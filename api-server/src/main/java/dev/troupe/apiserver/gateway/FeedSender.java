@@ -11,6 +11,9 @@ final class FeedSender {
     /** The batch of a worker that does not read keeps old versions in memory. */
     private static final int STALL_SECONDS = 30;
 
+    /** All versions of workers wait at least five seconds for a line. */
+    private static final int SILENT_SECONDS = 2;
+
     private final String node;
     private final FeedOutlet outlet;
     private final FeedHub hub;
@@ -25,7 +28,7 @@ final class FeedSender {
     private boolean scheduled;
     private boolean writing;
     private boolean closed;
-    private int secondsWriting;
+    private int secondsSinceWrite;
 
     FeedSender(FeedRequest request, long firstRevision, FeedOutlet outlet, FeedHub hub) {
         this.node = request.node();
@@ -53,28 +56,30 @@ final class FeedSender {
         send();
     }
 
-    /** As {@link #flush}, followed by the head. A worker that must wait for its turn learns that this control node lives. */
+    /** As {@link #flush}, followed by the head. */
     void flushWithHead() {
         headDue = true;
         flush();
-        if (!writing && !closed && hub.head() >= firstRevision) {
+    }
+
+    /** A worker that must wait for its turn learns that this control node lives. */
+    void secondPassed() {
+        secondsSinceWrite++;
+        if (writing && secondsSinceWrite > STALL_SECONDS) {
+            FeedLoop.FAILURES.warn("send the feed of", node, "the worker does not read it");
+            end();
+        } else if (!writing && headDue && secondsSinceWrite >= SILENT_SECONDS && hub.head() >= firstRevision) {
             write(FeedLines.SIGN_OF_LIFE);
         }
     }
 
-    void secondPassed() {
-        if (writing && ++secondsWriting > STALL_SECONDS) {
-            FeedLoop.FAILURES.warn("send the feed of", node, "the worker does not read it");
-            end();
-        }
-    }
-
-    private void send() {
-        if (closed || writing) {
+    /** Writes the next part of the news, if it is this worker's turn. */
+    void send() {
+        if (closed || writing || (unsent.isEmpty() && !due) || !hub.window.hasRoom(this)) {
             return;
         }
         try {
-            if (unsent.isEmpty() && due && hub.head() >= firstRevision) {
+            if (unsent.isEmpty() && hub.head() >= firstRevision) {
                 nextBatch();
             }
         } catch (RuntimeException e) {
@@ -121,10 +126,13 @@ final class FeedSender {
 
     private void write(byte[] text) {
         writing = true;
-        secondsWriting = 0;
+        secondsSinceWrite = 0;
         GatewayMetrics.SENT_BYTES.inc(text.length);
+        int length = text.length;
+        hub.window.take(length);
         outlet.write(
                 text,
+                () -> hub.loop.run(() -> hub.window.release(length)),
                 () -> hub.loop.run(() -> {
                     writing = false;
                     send();

@@ -39,10 +39,14 @@ final class NodeFeedStream implements FeedOutlet {
     }
 
     @Override
-    public void write(byte[] text, Runnable written) {
+    public void write(byte[] text, Runnable begun, Runnable written) {
         EventLoop.run(context, () -> {
-            if (!closed) {
-                http.response().write(Buffer.buffer(text)).onComplete(done -> written.run(), failure -> end());
+            try {
+                if (!closed) {
+                    http.response().write(Buffer.buffer(text)).onComplete(done -> written.run(), failure -> end());
+                }
+            } finally {
+                begun.run();
             }
         });
     }

@@ -13,8 +13,8 @@ import java.util.function.BiPredicate;
  * sockets that are ready before it does anything else: when a thousand workers connect at once, every other request would wait
  * for all their handshakes. So after a few connections, the next ones wait until a loop has looked at its sockets again.
  *
- * <p>The newest goes first: a client that arrives during a herd is served at once, and the oldest may have given up already.
- * Confined to the accepting thread.
+ * <p>Workers and other clients wait apart and take turns, so that neither can keep the other out. In each line the newest goes
+ * first, because the oldest may have given up already. Confined to the accepting thread.
  */
 final class AcceptPace {
     static final int AT_ONCE = 8;
@@ -22,32 +22,38 @@ final class AcceptPace {
 
     private final BiPredicate<ChannelHandlerContext, Channel> serve;
     private final Runnable overflow;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<Waiting> workers = new ArrayDeque<>();
+    private final Deque<Waiting> others = new ArrayDeque<>();
     private int passed;
 
     private record Waiting(ChannelHandlerContext server, Channel connection) {}
 
     /**
      * @param serve passes a connection to an event loop; false if it has closed it instead
-     * @param overflow runs when the oldest connection was closed because too many wait
+     * @param overflow runs when the oldest connection of the longer line was closed because too many wait
      */
     AcceptPace(BiPredicate<ChannelHandlerContext, Channel> serve, Runnable overflow) {
         this.serve = serve;
         this.overflow = overflow;
     }
 
-    void accepted(ChannelHandlerContext server, Channel connection) {
-        waiting.addLast(new Waiting(server, connection));
-        if (waiting.size() > MOST_WAITING) {
-            waiting.removeFirst().connection().unsafe().closeForcibly();
+    void accepted(ChannelHandlerContext server, Channel connection, boolean ofWorker) {
+        (ofWorker ? workers : others).addLast(new Waiting(server, connection));
+        if (workers.size() + others.size() > MOST_WAITING) {
+            (workers.size() > others.size() ? workers : others)
+                    .removeFirst()
+                    .connection()
+                    .unsafe()
+                    .closeForcibly();
             overflow.run();
         }
         pass();
     }
 
     private void pass() {
-        while (passed < AT_ONCE && !waiting.isEmpty()) {
-            Waiting next = waiting.removeLast();
+        while (passed < AT_ONCE && workers.size() + others.size() > 0) {
+            boolean workersTurn = others.isEmpty() || (passed % 2 == 1 && !workers.isEmpty());
+            Waiting next = (workersTurn ? workers : others).removeLast();
             if (!next.server().channel().isActive()) {
                 next.connection().unsafe().closeForcibly();
             } else if (serve.test(next.server(), next.connection()) && ++passed == AT_ONCE) {

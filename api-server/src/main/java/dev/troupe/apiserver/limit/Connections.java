@@ -12,6 +12,7 @@ import io.netty.util.AttributeKey;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,15 +48,18 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     private final int most;
     private final long strangerNanos;
     private final long idleNanos;
+    private final Predicate<SocketAddress> isWorker;
     private final LongSupplier clock;
     private final Set<Use> open = new HashSet<>();
     private final AcceptPace pace = new AcceptPace(this::admit, this::overflowed);
     private long toldAt;
 
     /**
+     * @param isWorker whether a client's address is that of a worker
      * @param clock a monotonic clock in nanoseconds
      */
-    public Connections(LimitSettings settings, LongSupplier clock) {
+    public Connections(LimitSettings settings, Predicate<SocketAddress> isWorker, LongSupplier clock) {
+        this.isWorker = isWorker;
         this.most = settings.connections();
         this.strangerNanos = settings.firstRequest().toNanos();
         this.idleNanos = settings.idle().toNanos();
@@ -133,7 +138,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel channel = (Channel) message;
         channel.attr(USE).set(new Use(channel, clock));
-        pace.accepted(context, channel);
+        pace.accepted(context, channel, isWorker.test(channel.remoteAddress()));
     }
 
     private void overflowed() {
@@ -142,6 +147,12 @@ public final class Connections extends ChannelInboundHandlerAdapter {
 
     private boolean admit(ChannelHandlerContext context, Channel channel) {
         Use made = channel.attr(USE).get();
+        if (clock.getAsLong() - made.quietSince > strangerNanos / 2) {
+            // Its client has probably given up, and the next sweep could end the handshake.
+            FAILURES.warn("serve", "a connection", "it has waited too long for its handshake");
+            channel.unsafe().closeForcibly();
+            return false;
+        }
         Use leaving = null;
         synchronized (this) {
             if (open.size() >= most) {

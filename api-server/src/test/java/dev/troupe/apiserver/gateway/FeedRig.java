@@ -23,6 +23,11 @@ final class FeedRig implements FeedLoop {
     final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
     final List<Worker> workers = new ArrayList<>();
 
+    /** The writes that a busy event loop has not begun. */
+    final List<Runnable> unbegun = new ArrayList<>();
+
+    boolean loopBusy;
+
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::millis).thenComparingLong(Task::number));
     private final int keptDeletions;
@@ -160,7 +165,12 @@ final class FeedRig implements FeedLoop {
             private boolean ended;
 
             @Override
-            public void write(byte[] text, Runnable done) {
+            public void write(byte[] text, Runnable begun, Runnable done) {
+                if (loopBusy) {
+                    unbegun.add(begun);
+                } else {
+                    begun.run();
+                }
                 bytes += text.length;
                 lines.addAll(new String(text, StandardCharsets.UTF_8).lines().toList());
                 written = done;

@@ -11,11 +11,14 @@ import dev.troupe.testkit.InMemoryCluster;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What workers are sent, when, and in which order. */
 class NodeFeedsTest {
     private static final String POLICY = Resources.NETWORK_POLICIES + "/p";
     private static final String SLICE = Resources.ENDPOINT_SLICES + "/web";
+    private static final String SIGN_OF_LIFE = "DELETED nodes/-";
 
     private final FeedRig rig = new FeedRig(3);
     private final InMemoryCluster cluster = rig.cluster;
@@ -199,9 +202,64 @@ class NodeFeedsTest {
         Worker worker = rig.connect("w1", false);
         rig.pass(0);
         rig.pass(1000);
-        assertThat(worker.heard).as("signs of life").containsOnly("DELETED nodes/-");
         rig.pass(1000);
+        assertThat(worker.heard).as("signs of life").containsOnly(SIGN_OF_LIFE);
         rig.pass(1000);
         assertThat(worker.heard).contains("SYNCED");
+    }
+
+    @Test
+    void aBusyEventLoopGetsFewWritesAndThoseWhoWaitGetOnlyTheLastVersion() {
+        ResourceKey service = create("Service", "default", "web");
+        List<Worker> herd =
+                IntStream.range(0, 200).mapToObj(i -> synced("w" + i, true)).toList();
+        rig.loopBusy = true;
+        relabel(service);
+        rig.pass(0);
+        int served = rig.unbegun.size();
+        assertThat(served).isBetween(32, 64);
+        assertThat(herd).filteredOn(worker -> worker.bytes > 0).containsExactlyElementsOf(herd.subList(0, served));
+
+        long last = relabel(service).revision();
+        rig.pass(1000);
+        rig.pass(1000);
+        assertThat(herd).allMatch(worker -> worker.bytes > 0, "has had a sign of life");
+        rig.loopBusy = false;
+        rig.unbegun.forEach(Runnable::run);
+        rig.pass(0);
+
+        assertThat(herd)
+                .allMatch(worker -> worker.feed.find(service).orElseThrow().revision() == last);
+        assertThat(herd.getLast().heard).containsExactly(SIGN_OF_LIFE, "MODIFIED services/web");
+    }
+
+    @Test
+    void workersThatDoNotReadKeepNoOthersWaiting() {
+        ResourceKey service = create("Service", "default", "web");
+        List<Worker> silent =
+                IntStream.range(0, 200).mapToObj(i -> synced("w" + i, true)).toList();
+        Worker healthy = synced("healthy", true);
+        silent.forEach(worker -> worker.stalled = true);
+
+        relabel(service);
+        rig.pass(0);
+
+        assertThat(healthy.heard).containsExactly("MODIFIED services/web");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, 4", "401, 2"})
+    void manyWorkersGetTheHeadEveryOtherSecond(int workers, int heads) {
+        List<Worker> all =
+                IntStream.range(0, workers).mapToObj(i -> synced("w" + i, true)).toList();
+        int heard = 0;
+        for (int second = 0; second < 4; second++) {
+            all.getLast().bytes = 0;
+            rig.pass(1000);
+            heard += Long.signum(all.getLast().bytes);
+        }
+
+        assertThat(heard).isEqualTo(heads);
+        assertThat(all.getLast().heard).as("signs of life").isEmpty();
     }
 }

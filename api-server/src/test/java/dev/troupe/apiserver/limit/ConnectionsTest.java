@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionsTest {
     private static final String ADDRESS = "192.0.2.10";
+    private static final SocketAddress WORKER = new InetSocketAddress("192.0.2.77", 40_000);
     private static final Duration AT_MOST = Duration.ofSeconds(10);
 
     private final AtomicLong clock = new AtomicLong();
-    private final Connections connections =
-            new Connections(LimitSettings.from(ConfigFactory.load().getConfig("troupe.api.limits")), clock::get);
+    private final Connections connections = new Connections(
+            LimitSettings.from(ConfigFactory.load().getConfig("troupe.api.limits")), WORKER::equals, clock::get);
     private final EmbeddedChannel server = new EmbeddedChannel(connections);
 
     /** A client's connection to an address of this machine, before the end of its handshake. */
@@ -35,6 +36,28 @@ class ConnectionsTest {
         protected SocketAddress localAddress0() {
             return new InetSocketAddress(to, 6443);
         }
+    }
+
+    private List<EmbeddedChannel> acceptWorkers(int count) {
+        List<EmbeddedChannel> herd = Stream.<EmbeddedChannel>generate(() -> new EmbeddedChannel() {
+                    @Override
+                    protected SocketAddress remoteAddress0() {
+                        return WORKER;
+                    }
+                })
+                .limit(count)
+                .toList();
+        herd.forEach(server::writeInbound);
+        return herd;
+    }
+
+    /** Lets the event loop serve the connections that were passed to it. */
+    private void nextTurn() {
+        EmbeddedChannel last =
+                (EmbeddedChannel) List.copyOf(server.inboundMessages()).getLast();
+        server.inboundMessages().clear();
+        last.runPendingTasks();
+        server.runPendingTasks();
     }
 
     private Accepted accept(String to) {
@@ -63,10 +86,8 @@ class ConnectionsTest {
                 .limit(3L * AcceptPace.AT_ONCE)
                 .toList();
         assertThat(server.inboundMessages()).containsExactlyElementsOf(herd.subList(0, AcceptPace.AT_ONCE));
-        server.inboundMessages().clear();
 
-        herd.get(AcceptPace.AT_ONCE - 1).runPendingTasks();
-        server.runPendingTasks();
+        nextTurn();
 
         assertThat(server.inboundMessages())
                 .containsExactlyElementsOf(herd.reversed().subList(0, AcceptPace.AT_ONCE));
@@ -79,6 +100,41 @@ class ConnectionsTest {
                 .toList();
 
         assertThat(herd).filteredOn(each -> !each.isOpen()).containsExactly(herd.get(AcceptPace.AT_ONCE));
+    }
+
+    @Test
+    void aClientIsServedBeforeAHerdOfWorkersAndIsNotClosedForIt() {
+        acceptWorkers(AcceptPace.AT_ONCE);
+        Accepted client = accept(ADDRESS);
+        acceptWorkers(2 * AcceptPace.MOST_WAITING);
+
+        nextTurn();
+
+        assertThat(server.inboundMessages()).hasSize(AcceptPace.AT_ONCE).startsWith(client);
+    }
+
+    @Test
+    void aFloodOfClientsLeavesWorkersEveryOtherTurn() {
+        acceptWorkers(AcceptPace.AT_ONCE);
+        List<EmbeddedChannel> workers = acceptWorkers(AcceptPace.AT_ONCE / 2);
+        Stream.generate(() -> ADDRESS).limit(2L * AcceptPace.MOST_WAITING).forEach(this::accept);
+
+        nextTurn();
+
+        assertThat(server.inboundMessages()).containsAll(workers);
+    }
+
+    @Test
+    void aConnectionThatHasWaitedTooLongGetsNoHandshake() {
+        acceptWorkers(AcceptPace.AT_ONCE);
+        Accepted old = accept(ADDRESS);
+        clock.addAndGet(Duration.ofSeconds(17).toNanos());
+        Accepted recent = accept(ADDRESS);
+
+        nextTurn();
+
+        assertThat(server.inboundMessages()).containsExactly(recent);
+        assertThat(old.isOpen()).isFalse();
     }
 
     @Test

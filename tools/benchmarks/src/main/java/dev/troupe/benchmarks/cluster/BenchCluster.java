@@ -122,6 +122,11 @@ public final class BenchCluster implements AutoCloseable {
         }
     }
 
+    /** The name of the bridge between the nodes, and of its network namespace. */
+    public String bridge() {
+        return cluster.prepare(LocalCluster.Spec.of(cluster.state().orElseThrow()));
+    }
+
     /** The processes of the nodes, in the order of their names. */
     public List<Long> jvms() {
         return cluster.nodes().stream().map(LocalCluster.NodeStatus::pid).toList();

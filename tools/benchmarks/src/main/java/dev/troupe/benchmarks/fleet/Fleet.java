@@ -42,6 +42,7 @@ public final class Fleet implements AutoCloseable {
 
     private final ApiClient client;
     private final Path folder;
+    private final FleetMachine machine;
     private final FleetJvm lasting;
     private final FleetJvm doomed;
     private final Set<String> doomedNames = new HashSet<>();
@@ -54,8 +55,10 @@ public final class Fleet implements AutoCloseable {
         List<String> arguments =
                 new ArrayList<>(List.of(folder.toString(), cluster.authority().toString()));
         cluster.nodeAddresses().forEach(address -> arguments.add(Authority.of(address, LocalCluster.API_PORT)));
-        this.lasting = new FleetJvm(arguments, folder.resolve("lasting.log"));
-        this.doomed = new FleetJvm(arguments, folder.resolve("doomed.log"));
+        this.machine =
+                new FleetMachine(cluster.bridge(), cluster.nodeAddresses().getFirst());
+        this.lasting = new FleetJvm(machine, arguments, folder.resolve("lasting.log"));
+        this.doomed = new FleetJvm(machine, arguments, folder.resolve("doomed.log"));
         // The same weight as the control nodes, which would otherwise starve their workers.
         NodeCgroup weight = new NodeCgroup(Path.of("/sys/fs/cgroup"), group());
         weight.add(lasting.process());
@@ -70,7 +73,7 @@ public final class Fleet implements AutoCloseable {
     public static Fleet open(ApiClient client, BenchCluster cluster) throws IOException, InterruptedException {
         // The nodes of a local cluster have the first pod subnets without having joined.
         for (int i = 0; i <= cluster.nodeNames().size(); i++) {
-            JoinedWorker.join(client, "unused-" + i, i);
+            JoinedWorker.join(client, "unused-" + i, JoinedWorker.address(i));
         }
         return new Fleet(client, cluster);
     }
@@ -82,8 +85,13 @@ public final class Fleet implements AutoCloseable {
             Waiting.until("registered workers", joined - STARTING, LOOKS, this::registered);
             String name = JoinedWorker.name(joined);
             boolean dies = joined % GROUP < DOOMED_OF_A_GROUP;
+            // All connect from the machine's address. A control node knows it as a worker's, as it would know each real
+            // one.
+            String address = joined == DOOMED_OF_A_GROUP ? machine.address() : JoinedWorker.address(joined);
             (dies ? doomed : lasting)
-                    .ask(Question.START, JoinedWorker.join(client, name, joined).toJson());
+                    .ask(
+                            Question.START,
+                            JoinedWorker.join(client, name, address).toJson());
             if (dies) {
                 doomedNames.add(name);
             }
@@ -131,6 +139,7 @@ public final class Fleet implements AutoCloseable {
     public void close() throws IOException {
         lasting.close();
         doomed.close();
+        machine.close();
         ControlGroups.removeTree(Path.of(group()));
         FileTrees.delete(folder);
     }

@@ -53,8 +53,8 @@ final class FleetJvm implements AutoCloseable {
     }
 
     /** @param arguments of {@link FleetMain#main} */
-    FleetJvm(List<String> arguments, Path log) throws IOException {
-        List<String> command = new ArrayList<>();
+    FleetJvm(FleetMachine machine, List<String> arguments, Path log) throws IOException {
+        List<String> command = new ArrayList<>(machine.enter());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), FleetMain.class.getName()));

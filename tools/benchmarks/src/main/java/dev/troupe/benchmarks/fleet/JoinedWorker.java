@@ -22,9 +22,12 @@ record JoinedWorker(String name, String address, String podSubnet, Identity iden
         return "worker-" + number;
     }
 
+    static String address(int number) {
+        return ADDRESSES.address(number + 1L).toString();
+    }
+
     /** Makes a key, and sends the request of {@code troupe join}. */
-    static JoinedWorker join(ApiClient client, String name, int number) throws IOException, InterruptedException {
-        String address = ADDRESSES.address(number + 1L).toString();
+    static JoinedWorker join(ApiClient client, String name, String address) throws IOException, InterruptedException {
         SigningRequest signing = SigningRequest.create(name);
         JoinRequest request = new JoinRequest(name, List.of(JoinRequest.WORKER), List.of(address), signing.pem());
         NodeCredentials granted = NodeCredentials.read(
