@@ -17,7 +17,9 @@ import java.util.function.BiPredicate;
  * first, because the oldest may have given up already. Confined to the accepting thread.
  */
 final class AcceptPace {
-    static final int AT_ONCE = 8;
+    /** One of each line. The second half of a handshake comes in bursts, which grow with this number. */
+    static final int AT_ONCE = 2;
+
     static final int MOST_WAITING = 2048;
 
     private final BiPredicate<ChannelHandlerContext, Channel> serve;

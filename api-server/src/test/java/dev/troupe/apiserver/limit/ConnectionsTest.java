@@ -70,6 +70,7 @@ class ConnectionsTest {
     void anAddressIsDrainedWhenItHasNoConnectionLeft() {
         Accepted first = accept(ADDRESS);
         Accepted elsewhere = accept("192.0.2.1");
+        nextTurn();
         CompletableFuture<Void> drained = connections.drain(ADDRESS, AT_MOST).toCompletableFuture();
         Accepted meanwhile = accept(ADDRESS);
         first.close();
