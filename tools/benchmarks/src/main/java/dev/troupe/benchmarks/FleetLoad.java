@@ -85,11 +85,6 @@ final class FleetLoad {
         return ready;
     }
 
-    /** Sends a small request. */
-    void touch() throws IOException, InterruptedException {
-        client.get(SERVICES + '/' + CHANGED.name());
-    }
-
     /** Changes one endpoint of a full slice; returns when every worker has the change. */
     void changeEndpoint() throws IOException, InterruptedException {
         changes++;

@@ -13,17 +13,22 @@ import dev.troupe.benchmarks.fleet.Fleet;
 import dev.troupe.benchmarks.measure.Bystander;
 import dev.troupe.benchmarks.measure.ControlNodeUse;
 import dev.troupe.benchmarks.measure.Waiting;
+import dev.troupe.cli.local.LocalCluster;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** Many workers reconnect or fail at once, while another client uses the API. */
 final class Herds {
     private static final String WORKERS = "/api/v1/nodes?labelSelector=" + Fleet.LABEL;
     private static final long TIMEOUT_MILLIS = 300_000;
+    private static final Duration LOOKS = Duration.ofMillis(200);
 
     /** A wrong verdict can come some seconds after the last worker is back. */
     private static final Duration AFTERMATH = Duration.ofSeconds(10);
@@ -38,23 +43,26 @@ final class Herds {
         this.load = load;
     }
 
-    /** Kills the JVM of the first control node, and starts it again. Times count from when it is Ready. */
+    /** Kills the JVM of the first control node, and starts it again. The other client begins as soon as the port is open. */
     void restart() throws IOException, InterruptedException, GeneralSecurityException {
         Instant killedAt = Instant.now();
         long begin = System.nanoTime();
-        cluster.restartFirstNode();
-        double up = Waiting.secondsSince(begin);
+        String address = cluster.nodeAddresses().getFirst();
+        cluster.killFirstNode();
+        CompletableFuture<Void> starting = CompletableFuture.runAsync(cluster::up);
+        Waiting.until("open ports of the API", 1, LOOKS, () -> openPorts(address));
+        double open = Waiting.secondsSince(begin);
         try (Bystander bystander = bystander()) {
-            Waiting.until("answers of the API", 1, Duration.ZERO, this::answers);
-            double answering = Waiting.secondsSince(begin) - up;
-            load.changeEndpoint();
-            double back = Waiting.secondsSince(begin) - up;
+            starting.join();
+            double ready = Waiting.secondsSince(begin);
+            Waiting.until("workers with a change", 1, LOOKS, this::reachesAll);
+            double back = Waiting.secondsSince(begin);
             Thread.sleep(AFTERMATH);
             print(
-                    "scale workers=%d restart.ready.s=%.1f restart.firstAnswer.s=%.1f restart.allBack.s=%.1f healthyLost=%d peakResident.MiB=%.0f %s",
+                    "scale workers=%d restart.apiOpen.s=%.1f restart.ready.s=%.1f restart.allBack.s=%.1f healthyLost=%d peakResident.MiB=%.0f %s",
                     fleet.size(),
-                    up,
-                    answering,
+                    open,
+                    ready,
                     back,
                     lostSince(killedAt, Set.of()),
                     ControlNodeUse.peakMebibytes(cluster.pid()),
@@ -62,10 +70,18 @@ final class Herds {
         }
     }
 
-    /** A new connection waits behind those of the workers. */
-    private long answers() throws InterruptedException {
+    private static long openPorts(String address) throws IOException {
+        try (Socket _ = new Socket(address, LocalCluster.API_PORT)) {
+            return 1;
+        } catch (ConnectException starting) {
+            return 0;
+        }
+    }
+
+    /** The change can time out while the control node starts its entities. */
+    private long reachesAll() throws InterruptedException {
         try {
-            load.touch();
+            load.changeEndpoint();
             return 1;
         } catch (IOException e) {
             System.err.println("bench: " + Failures.text(e));

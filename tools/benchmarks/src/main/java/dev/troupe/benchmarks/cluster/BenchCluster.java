@@ -150,10 +150,9 @@ public final class BenchCluster implements AutoCloseable {
         kill(jvms());
     }
 
-    /** Kills the first node's JVM, and returns when it is Ready again. */
-    public void restartFirstNode() {
+    /** Kills the first node's JVM, and returns when it has ended. */
+    public void killFirstNode() {
         kill(List.of(pid()));
-        up();
     }
 
     private static void kill(List<Long> pids) {

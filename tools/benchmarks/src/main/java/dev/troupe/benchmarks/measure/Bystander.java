@@ -64,13 +64,13 @@ public final class Bystander implements AutoCloseable {
         long begin = System.nanoTime();
         try {
             attempt.run();
-            latencies.add(System.nanoTime() - begin);
         } catch (IOException e) {
             failures.incrementAndGet();
             if (firstFailure == null) {
                 firstFailure = Failures.text(e);
             }
         }
+        latencies.add(System.nanoTime() - begin);
     }
 
     private static boolean isReady(JsonNode object) {
