@@ -1,12 +1,23 @@
 package dev.troupe.cli.aotcache;
 
+import dev.troupe.apiserver.why.WhyRoute;
+import dev.troupe.authentication.oidc.AuthenticationFile;
 import dev.troupe.cli.Main;
 import dev.troupe.customresource.CustomSchema;
 import dev.troupe.expression.KubernetesFunctions;
 import dev.troupe.host.process.Installation;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.csi.PluginRegistry;
+import dev.troupe.node.device.DevicePlugins;
+import dev.troupe.node.dra.DynamicResources;
+import dev.troupe.node.podresources.PodResourcesSocket;
 import dev.troupe.persistence.replication.Replication;
+import dev.troupe.service.bgp.BgpSpeaker;
+import dev.troupe.service.gateway.GatewayProxy;
+import dev.troupe.service.ingress.IngressProxy;
+import dev.troupe.simulation.ClusterPlanner;
+import dev.troupe.vxlan.encryption.TunnelKeeper;
+import dev.troupe.workload.autoscaling.AutoscalerController;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -29,7 +40,22 @@ final class TrainingClasses {
 
     /** Few nodes need these, and each class of the cache costs memory, and time at each start. */
     private static final List<String> RARE = directories(
-            Main.class, CustomSchema.class, KubernetesFunctions.class, PluginRegistry.class, Replication.class);
+            Main.class,
+            CustomSchema.class,
+            KubernetesFunctions.class,
+            PluginRegistry.class,
+            Replication.class,
+            DynamicResources.class,
+            DevicePlugins.class,
+            PodResourcesSocket.class,
+            BgpSpeaker.class,
+            GatewayProxy.class,
+            IngressProxy.class,
+            TunnelKeeper.class,
+            ClusterPlanner.class,
+            AutoscalerController.class,
+            AuthenticationFile.class,
+            WhyRoute.class);
 
     private TrainingClasses() {}
 
