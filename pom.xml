@@ -50,6 +50,7 @@
     <module>tools/jvm-clients</module>
     <module>multi-jvm-tests</module>
     <module>tools/benchmarks</module>
+    <module>tools/lint</module>
     <module>tools/test-queue</module>
   </modules>
 
@@ -72,15 +73,11 @@
     <jagged.version>1.0.0</jagged.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <errorprone.version>2.54.0</errorprone.version>
-    <nullaway.version>0.14.4</nullaway.version>
     <!-- Whose embedded PostgreSQL to pack: amd64, or arm64v8 as on a machine of that kind. -->
     <postgres.architecture>amd64</postgres.architecture>
     <maven.test.skip>false</maven.test.skip>
     <junit.version>6.1.3</junit.version>
-    <!-- Error Prone's checks cost as much time as the compiler. So its errors and these of its warnings are on, all as errors. -->
     <ratis.version>3.3.0</ratis.version>
-    <errorprone.errors>-Xep:AssertionFailureIgnored:ERROR -Xep:BadComparable:ERROR -Xep:BareDotMetacharacter:ERROR -Xep:BigDecimalEquals:ERROR -Xep:BoxingComparator:ERROR -Xep:CatchFail:ERROR -Xep:ComparableAndComparator:ERROR -Xep:DefaultCharset:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:DuplicateBranches:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsGetClass:ERROR -Xep:EqualsUnsafeCast:ERROR -Xep:ErroneousBitwiseExpression:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:FloatCast:ERROR -Xep:HidingField:ERROR -Xep:InconsistentHashCode:ERROR -Xep:IncrementInForLoopAndHeader:ERROR -Xep:InputStreamSlowMultibyteRead:ERROR -Xep:IntLongMath:ERROR -Xep:InvalidLink:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:MathAbsoluteNegative:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:MissingFail:ERROR -Xep:MissingOverride:ERROR -Xep:ModifiedButNotUsed:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:ModifySourceCollectionInStream:ERROR -Xep:NarrowCalculation:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:NonOverridingEquals:ERROR -Xep:NullOptional:ERROR -Xep:OptionalMapToOptional:ERROR -Xep:OrphanedFormatString:ERROR -Xep:StaticAssignmentInConstructor:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringCharset:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UndefinedEquals:ERROR -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:UnusedLabel:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</errorprone.errors>
   </properties>
 
   <dependencyManagement>
@@ -632,37 +629,11 @@
           <fork>${javac.fork}</fork>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
             <!-- Nodes begin with the client compiler, which does not inline the usual concatenation by method handles. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings ${errorprone.errors} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>

@@ -40,6 +40,9 @@ catatonit catatonit catatonit'
 wireguard_programs='wg wireguard-tools wireguard-tools
 wireguard-go wireguard-go wireguard-go'
 image_programs='busybox busybox-static busybox'
+lint_programs='npm npm nodejs-npm
+shellcheck shellcheck ShellCheck
+shfmt shfmt shfmt'
 test_programs="$image_programs
 strace strace strace
 mkfs.ext4 e2fsprogs e2fsprogs
@@ -47,10 +50,8 @@ git git git
 curl curl curl
 dpkg-deb dpkg dpkg
 wrk wrk wrk
-npm npm nodejs-npm
 chromium chromium chromium
-shellcheck shellcheck ShellCheck
-shfmt shfmt shfmt
+$lint_programs
 systemd-nspawn systemd-container systemd-container
 iptables-legacy iptables iptables-legacy
 pgbouncer pgbouncer pgbouncer
@@ -137,7 +138,7 @@ compile() {
   local module=$1 log=$target/troupe-build.log
   ! is_built "$module" || return 0 # another command has built it in the meantime
   command -v mvn >/dev/null || die "Troupe is not built yet, and Maven is not installed."
-  say "building (once; takes two to three minutes on a new machine)"
+  say "building (once; takes a minute or two on a new machine)"
   rm -rf "${target:?}/lib"
   maven -q package -Dmaven.test.skip=true -pl "cli,$module" -am >"$log" 2>&1 || {
     grep -E 'ERROR' "$log" | head -n 30 >&2
@@ -215,20 +216,35 @@ run_tests() {
     require "$test_programs"
     require "$package_programs"
     ensure_user
-    [ ${#names[@]} -gt 0 ] || check_sources
   fi
-  say "compiling, with Error Prone and NullAway"
-  maven -q -T 1C package dependency:build-classpath -DskipTests -Dmdep.outputFile=target/test-class-path "${options[@]}"
+  compile_tests "${options[@]}"
   [ -n "$unit" ] || prepare_clusters "${names[@]:-*}"
-  say "running the tests, after $SECONDS s of checks and builds"
+  say "running the tests, after $SECONDS s of builds"
   cd "$root" && exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp tools/test-queue/target/classes dev.troupe.testqueue.Main "$@"
 }
 
-check_sources() {
-  say "checking the scripts, the web page and the format"
-  lint_shell
-  check_web_page
-  maven -q -T 1C spotless:check
+# compile_tests [MAVEN-OPTIONS]: builds all modules with their tests, and writes their class paths.
+compile_tests() {
+  say "compiling"
+  maven -q -T 1C package dependency:build-classpath -DskipTests -Dmdep.outputFile=target/test-class-path "$@"
+}
+
+# run_lint [MODULE…]: the queue of tests runs this as one of its jobs.
+run_lint() {
+  local modules=("$@")
+  [ "${TROUPE_BUILD:-}" = no ] || compile_tests
+  cd "$root" || exit
+  if [ $# = 0 ]; then
+    require "$lint_programs"
+    say "checking the scripts, the format and the web page"
+    lint_shell
+    maven -q spotless:check
+    check_web_page
+    mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml)
+  fi
+  say "running Error Prone and NullAway"
+  exec "$JAVA_HOME/bin/java" @tools/lint/jvm.options -cp "tools/lint/target/classes:$(<tools/lint/target/test-class-path)" \
+    dev.troupe.lint.JavaLint "${modules[@]}"
 }
 
 # prepare_clusters CLASS…: the nodes of these tests start as those of users do, from the jars and with the JVM's cache.
@@ -251,6 +267,7 @@ build_last_release() {
     rm -rf "$home"
     mkdir -p "$home"
     git -C "$root" archive "$last_release" | tar -x -C "$home"
+    sed -i /-Xplugin:ErrorProne/d "$home/pom.xml" # it changes no class, and takes most of the time
     (cd "$home" && mvn -B -q -T 1C package -Dmaven.test.skip=true -pl cli -am && ./troupe train && touch complete)
   fi
   ln -sfn "$home" "$root/multi-jvm-tests/target/last-release"
@@ -315,6 +332,7 @@ Runs Troupe in simulated time with random faults, and checks its invariants.
 USAGE
       exit
       ;;
+    lint) echo 'Usage: ./troupe lint [MODULE…]: runs all formatters and linters, or only Error Prone on some modules.' && exit ;;
     package) echo 'Usage: ./troupe package: writes an archive and packages to dist/. Needs root.' && exit ;;
     bench)
       [ -d "$program/benchmarks" ] || {
@@ -343,6 +361,7 @@ in_checkout() {
   shift || true
   case "$command" in
     test) run_tests "$@" ;;
+    lint) run_lint "$@" ;;
     bench) run_benchmark "$@" ;;
     simulate) run_simulator "$@" ;;
     package) make_packages ;;

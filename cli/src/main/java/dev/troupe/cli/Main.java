@@ -68,7 +68,7 @@ import picocli.CommandLine.Command;
         name = "troupe",
         description = "A container orchestrator that speaks Kubernetes' API.",
         mixinStandardHelpOptions = true,
-        footer = {"", "In a checkout also: ./troupe test, ./troupe simulate, ./troupe bench and ./troupe package."})
+        footer = {"", "In a checkout also: ./troupe test, lint, simulate, bench and package."})
 public sealed class Main implements Runnable {
 
     /** With all commands, for the generators of man pages and shell completion. */

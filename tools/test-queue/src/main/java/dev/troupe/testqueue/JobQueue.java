@@ -35,4 +35,9 @@ final class JobQueue {
     List<String> running() {
         return running.stream().map(TestJob::name).toList();
     }
+
+    /** Whether only jobs of the background are left. */
+    boolean isDrained() {
+        return waiting.isEmpty() && running.stream().allMatch(job -> job.load() == TestJob.Load.BACKGROUND);
+    }
 }

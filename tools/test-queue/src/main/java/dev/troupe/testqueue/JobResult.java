@@ -28,10 +28,8 @@ record JobResult(int passed, int skipped, List<Failed> failures) {
                             file -> file.getFileName().toString().matches("TEST-.*\\.xml"))
                     .toList();
             for (Path report : reports) {
-                Element suite = DocumentBuilderFactory.newInstance()
-                        .newDocumentBuilder()
-                        .parse(report.toFile())
-                        .getDocumentElement();
+                Element suite =
+                        parsers().newDocumentBuilder().parse(report.toFile()).getDocumentElement();
                 result = children(suite, "testcase").map(test -> of(test, logs)).reduce(result, JobResult::plus);
             }
             if (!reports.contains(logs.resolve("TEST-junit-jupiter.xml"))
@@ -43,6 +41,20 @@ record JobResult(int passed, int skipped, List<Failed> failures) {
         } catch (IOException | ParserConfigurationException | SAXException e) {
             return failed("the JVM", "its report cannot be read: " + e, logs);
         }
+    }
+
+    /** A long message has more escaped characters than the JDK's limits allow. */
+    private static DocumentBuilderFactory parsers() {
+        DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+        factory.setAttribute("jdk.xml.maxGeneralEntitySizeLimit", "0");
+        factory.setAttribute("jdk.xml.totalEntitySizeLimit", "0");
+        return factory;
+    }
+
+    static JobResult ofLint(Path logs, int exitCode) {
+        return exitCode == 0
+                ? new JobResult(1, 0, List.of())
+                : failed("./troupe lint", "it has ended with exit code " + exitCode, logs);
     }
 
     private static JobResult of(Element test, Path logs) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,7 +33,7 @@ public final class Main {
     public static void main(String[] args) throws IOException, InterruptedException {
         Runtime.getRuntime()
                 .addShutdownHook(
-                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+                        new Thread(() -> ProcessHandle.current().children().forEach(JobSession::end)));
         System.exit(new Main(Path.of("").toAbsolutePath(), System.out).run(TestSelection.of(List.of(args))) ? 0 : 1);
     }
 
@@ -43,8 +44,11 @@ public final class Main {
             out.println("no module has the test classes " + selection.unknownAmong(classes));
             return false;
         }
-        List<TestJob> jobs =
-                TestJob.of(classes.stream().filter(selection::includes).toList());
+        List<TestJob> jobs = new ArrayList<>(
+                TestJob.of(classes.stream().filter(selection::includes).toList()));
+        if (selection.includesLint()) {
+            jobs.addFirst(TestJob.LINT);
+        }
         Path logs = Files.createTempDirectory(Files.createDirectories(checkout.resolve("target")), "tests-");
         out.println("The output of the tests goes to " + logs);
         JobQueue queue = new JobQueue(jobs, Runtime.getRuntime().availableProcessors());
@@ -54,12 +58,17 @@ public final class Main {
                 Path own = logs.resolve(job.name());
                 long now = System.nanoTime();
                 new TestJvm(checkout, selection)
-                        .start(job, own)
+                        .start(job, own, job.load() == TestJob.Load.BACKGROUND && !queue.isDrained())
                         .onExit()
                         .thenAccept(jvm -> ends.add(new Ended(job, own, now, jvm.exitValue())));
             }
+            if (done > 1 && queue.isDrained()) {
+                ProcessHandle.current().children().forEach(JobSession::promote);
+            }
             Ended ended = awaitAnEnd(queue);
-            JobResult result = JobResult.read(ended.logs(), ended.exitCode());
+            JobResult result = ended.job().equals(TestJob.LINT)
+                    ? JobResult.ofLint(ended.logs(), ended.exitCode())
+                    : JobResult.read(ended.logs(), ended.exitCode());
             out.printf(
                     "%s [%d/%d] %s took %s (%s)%n",
                     since(began),

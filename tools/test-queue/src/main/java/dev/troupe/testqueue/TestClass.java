@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  */
 record TestClass(Path module, String name, List<String> annotations) {
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
+    private static final Pattern SHAPE = Pattern.compile("@OwnCluster\\(.*?(\\w+)\\)");
 
     /** Those of all modules of a checkout, also the classes that have no tests. */
     static List<TestClass> all(Path checkout) throws IOException {
@@ -59,6 +61,14 @@ record TestClass(Path module, String name, List<String> annotations) {
 
     boolean has(String annotation) {
         return annotations.stream().anyMatch(line -> line.startsWith('@' + annotation));
+    }
+
+    /** The name under which it shares its own cluster with other classes. */
+    Optional<String> shape() {
+        return annotations.stream()
+                .flatMap(line -> SHAPE.matcher(line).results())
+                .map(found -> found.group(1))
+                .findFirst();
     }
 
     boolean hasTag(String tag) {

@@ -8,17 +8,22 @@ import java.util.List;
 
 /** Classes of one module that run in one JVM. */
 record TestJob(String name, Load load, List<TestClass> classes) {
+    /** {@code ./troupe lint}, which counts as one test. */
+    static final TestJob LINT = new TestJob("lint", Load.BACKGROUND, List.of());
+
     /** How much of the machine a job needs. Jobs start in this order. */
     enum Load {
-        /** The integration tests of a module, one after the other. They often wait for a disk or a runtime. */
-        INTEGRATION(65),
+        /** Work that waits for no real time. It gets the processor only while no other job wants it. */
+        BACKGROUND(0),
+        /** The integration tests of a module, one after the other. They mostly wait for a disk, a runtime or a timeout. */
+        INTEGRATION(45),
         /** The unit tests of a module, several at a time. */
         UNIT(65),
-        /** One class with its own nodes, which mostly waits for them. */
+        /** Classes with their own nodes, one after the other. */
         OWN_CLUSTER(100),
-        /** The classes that share a cluster, several at a time. */
+        /** The classes that share a cluster of one node, several at a time. */
         SHARED_CLUSTER(200),
-        /** One class whose members hold elections, or whose machines have fixed names. */
+        /** Classes whose members hold elections, or whose machines have fixed names. */
         ALONE(Integer.MAX_VALUE);
 
         /** Of one core. */
@@ -30,7 +35,7 @@ record TestJob(String name, Load load, List<TestClass> classes) {
 
         static Load of(TestClass test) {
             if (test.isUnitTest()) {
-                return UNIT;
+                return test.hasTag("background") ? BACKGROUND : UNIT;
             } else if (test.has("OwnCluster")) {
                 return test.has("Isolated") ? ALONE : OWN_CLUSTER;
             } else if (test.module().endsWith("multi-jvm-tests")) {
@@ -53,9 +58,10 @@ record TestJob(String name, Load load, List<TestClass> classes) {
     private static String nameFor(TestClass test) {
         return test.module().getFileName()
                 + switch (Load.of(test)) {
+                    case BACKGROUND -> ".background";
                     case UNIT -> ".unit";
                     case INTEGRATION, SHARED_CLUSTER -> ".integration";
-                    case OWN_CLUSTER, ALONE -> "." + test.simpleName();
+                    case OWN_CLUSTER, ALONE -> "." + test.shape().orElse(test.simpleName());
                 };
     }
 

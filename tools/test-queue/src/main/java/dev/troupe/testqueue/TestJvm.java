@@ -17,8 +17,22 @@ record TestJvm(Path checkout, TestSelection selection) {
             "-Djunit.jupiter.execution.parallel.config.strategy=fixed",
             "-Djunit.jupiter.execution.parallel.config.fixed.parallelism=6");
 
+    private static final List<String> IN_ORDER = List.of(
+            "-Djunit.jupiter.execution.parallel.mode.classes.default=same_thread",
+            "-Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation");
+
     /** @param logs the directory for the job's output, its report and the logs of its nodes */
-    Process start(TestJob job, Path logs) throws IOException {
+    Process start(TestJob job, Path logs, boolean background) throws IOException {
+        boolean lint = job.equals(TestJob.LINT);
+        List<String> command = lint ? List.of("env", "TROUPE_BUILD=no", "./troupe", "lint") : junit(job, logs);
+        return new ProcessBuilder(JobSession.command(command, background))
+                .directory((lint ? checkout : job.module()).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Files.createDirectories(logs).resolve(OUTPUT).toFile())
+                .start();
+    }
+
+    private List<String> junit(TestJob job, Path logs) throws IOException {
         Path own = checkout.resolve("tools/test-queue");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -26,6 +40,8 @@ record TestJvm(Path checkout, TestSelection selection) {
                 "-Dtroupe.test.logs=" + logs));
         if (job.load() == TestJob.Load.UNIT) {
             command.addAll(PARALLEL);
+        } else if (job.classes().getFirst().shape().isPresent()) {
+            command.addAll(IN_ORDER);
         }
         if (job.classes().stream().anyMatch(test -> test.hasTag("optimized"))) {
             command.add("-XX:TieredStopAtLevel=4");
@@ -46,11 +62,7 @@ record TestJvm(Path checkout, TestSelection selection) {
                 List.of("--disable-banner", "--disable-ansi-colors", "--details=testfeed", "--reports-dir=" + logs));
         command.addAll(selection.filters());
         job.classes().forEach(test -> command.add("--select-class=" + test.name()));
-        return new ProcessBuilder(command)
-                .directory(job.module().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(Files.createDirectories(logs).resolve(OUTPUT).toFile())
-                .start();
+        return command;
     }
 
     private static String libraries(Path module) throws IOException {

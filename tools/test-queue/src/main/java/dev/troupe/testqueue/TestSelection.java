@@ -42,6 +42,10 @@ record TestSelection(boolean unit, List<String> names, List<String> excludedTags
                 arguments.stream().filter(each -> each.startsWith("-D")).toList());
     }
 
+    boolean includesLint() {
+        return !unit && names.isEmpty();
+    }
+
     boolean includes(TestClass test) {
         return excludedTags.stream().noneMatch(test::hasTag)
                 && (names.isEmpty()

@@ -51,6 +51,23 @@ class JobQueueTest {
                 .containsExactly("a.integration a.unit multi-jvm-tests.ITOwn multi-jvm-tests.integration", "a.ITVotes");
     }
 
+    @Test
+    void theClassesOfOneShapeAreOneJobThatDoesNotWaitForTheBackground() {
+        JobQueue queue = new JobQueue(
+                TestJob.of(List.of(
+                        test("a", "SeedsTest", "@Tag(\"background\")"),
+                        test("a", "ITOne", "@OwnCluster(Shape.THREE)", "@Isolated"),
+                        test("a", "ITTwo", "@OwnCluster(Shape.THREE)", "@Isolated"))),
+                2);
+
+        List<TestJob> jobs = queue.take();
+
+        assertThat(jobs).map(TestJob::name).containsExactly("a.background", "a.THREE");
+        assertThat(queue.isDrained()).isFalse();
+        queue.ended(jobs.getLast());
+        assertThat(queue.isDrained()).isTrue();
+    }
+
     private static List<String> rounds(int cores) {
         JobQueue queue = new JobQueue(TestJob.of(selected("--all")), cores);
         List<String> rounds = new ArrayList<>();

@@ -18,7 +18,7 @@ class Specimen {
     @Test
     void fails() throws IOException {
         Files.createFile(Path.of(System.getProperty("troupe.test.logs"), "node.log"));
-        throw new AssertionError("the cause");
+        throw new AssertionError("the cause" + "<".repeat(200_000));
     }
 
     @AfterAll

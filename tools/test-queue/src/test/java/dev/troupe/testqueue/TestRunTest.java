@@ -54,6 +54,17 @@ class TestRunTest {
                 .exists();
     }
 
+    @Test
+    void aFindingOfALinterFailsTheRun() throws Exception {
+        Files.writeString(checkout.resolve("pom.xml"), "");
+        Path launcher = Files.writeString(checkout.resolve("troupe"), "#!/bin/sh\necho \"a finding of $1\"; exit 1\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+
+        assertThat(run("--all")).isFalse();
+
+        assertThat(output.toString(UTF_8)).contains("a finding of lint").endsWith("\n0 passed, 1 failed\n");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "Specimen#passes -Dend=exit, exit code 0 and no result",
