@@ -1,5 +1,6 @@
 package dev.troupe.multijvm;
 
+import dev.troupe.consistency.fault.ChaosCluster;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Set;
@@ -16,7 +17,7 @@ public final class ClusterExtension implements ParameterResolver {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ClusterExtension.class);
     private static final AtomicInteger WORKSPACES = new AtomicInteger();
     private static final Set<Class<?>> GIVEN =
-            Set.of(ClusterUnderTest.class, Kubectl.class, Api.class, Workspace.class);
+            Set.of(ClusterUnderTest.class, ChaosCluster.class, Kubectl.class, Api.class, Workspace.class);
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -26,10 +27,14 @@ public final class ClusterExtension implements ParameterResolver {
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        ClusterUnderTest cluster = context.getRoot()
-                .getStore(STORE)
-                .computeIfAbsent(ClusterUnderTest.class, key -> start(), ClusterUnderTest.class);
-        if (type == Kubectl.class) {
+        ExtensionContext.Store store = context.getRoot().getStore(STORE);
+        OwnCluster own = context.getRequiredTestClass().getAnnotation(OwnCluster.class);
+        OwnCluster.Shape shape = own == null ? OwnCluster.Shape.NONE : own.value();
+        Started started = store.computeIfAbsent(shape, ClusterExtension::start, Started.class);
+        ClusterUnderTest cluster = started.cluster();
+        if (type == ChaosCluster.class) {
+            return started.owner();
+        } else if (type == Kubectl.class) {
             return Kubectl.of(cluster.kubeconfig());
         } else if (type == Api.class) {
             return cluster.api();
@@ -48,9 +53,23 @@ public final class ClusterExtension implements ParameterResolver {
         return test.toLowerCase(Locale.ROOT) + "-" + WORKSPACES.incrementAndGet();
     }
 
-    private static ClusterUnderTest start() {
+    /** @param owner removes it */
+    private record Started(ClusterUnderTest cluster, AutoCloseable owner) implements AutoCloseable {
+        @Override
+        public void close() throws Exception {
+            owner.close();
+        }
+    }
+
+    private static Started start(OwnCluster.Shape shape) {
         try {
-            return ClusterUnderTest.start();
+            if (shape == OwnCluster.Shape.THREE_CONTROL_NODES) {
+                ChaosCluster withDisks = ChaosCluster.start(3, false);
+                return new Started(
+                        ClusterUnderTest.on(withDisks.root(), 3, "embedded").started(), withDisks);
+            }
+            ClusterUnderTest cluster = ClusterUnderTest.start(shape == OwnCluster.Shape.TWO_WORKERS ? 3 : 1, 1);
+            return new Started(cluster, cluster);
         } catch (IOException e) {
             throw new IllegalStateException("cannot start a cluster", e);
         }

@@ -49,12 +49,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     public static ClusterUnderTest start() throws IOException {
-        return start(1);
-    }
-
-    /** A cluster of several nodes, all of them control nodes. */
-    public static ClusterUnderTest start(int nodes) throws IOException {
-        return start(nodes, nodes);
+        return start(1, 1);
     }
 
     /** A cluster of several nodes, of which the first ones are control nodes and the others only run pods. */

@@ -178,6 +178,7 @@ public final class Kubectl {
                         kubeconfig.toString(),
                         "HOME",
                         kubeconfig.resolveSibling("home").toString()));
+        builder.environment().put("GOGC", "off"); // saves a third of its processor time
         return builder.start();
     }
 

@@ -6,9 +6,21 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A class whose tests start their own clusters or machines. Each runs in its own JVM and counts as one core, or runs
- * alone if it is {@code @Isolated}. Its tests run one after the other only if they have an order.
+ * A class that cannot use the common cluster of one node. It runs in another JVM, and alone if it is {@code @Isolated}. Its tests
+ * run one after the other only if they have an order.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface OwnCluster {}
+public @interface OwnCluster {
+    /** Classes with the same shape get one cluster from {@link ClusterExtension}, by their {@code @Order}. Only the last may harm it. */
+    Shape value() default Shape.NONE;
+
+    enum Shape {
+        /** The class starts what it needs. */
+        NONE,
+        /** Their databases have disks of their own. */
+        THREE_CONTROL_NODES,
+        /** And one control node. */
+        TWO_WORKERS
+    }
+}

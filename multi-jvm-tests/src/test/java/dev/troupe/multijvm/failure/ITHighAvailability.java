@@ -10,6 +10,7 @@ import dev.troupe.api.Json;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.OwnCluster;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -31,10 +31,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Three control nodes with a database each, as an administrator sees them. {@code ITChaos} has the random faults. */
-@OwnCluster
+@OwnCluster(OwnCluster.Shape.THREE_CONTROL_NODES)
+@Order(3)
+@ExtendWith(ClusterExtension.class)
 @Isolated("a node that starves is removed from its cluster, as if it had failed")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -51,8 +54,8 @@ class ITHighAvailability {
     private Api api;
 
     @BeforeAll
-    void start() throws IOException {
-        cluster = ClusterUnderTest.start(3);
+    void start(ClusterUnderTest given) throws IOException {
+        cluster = given;
         troupe = new CommandLineOfTroupe(cluster.directory());
         local = new LocalCluster(ClusterDirectory.of(cluster.directory()), System.err::println);
         api = Api.of(cluster.kubeconfig(), Duration.ofSeconds(15));
@@ -63,13 +66,6 @@ class ITHighAvailability {
         }
         NODES.forEach(node -> awaitTrue("a pod runs on " + node, () -> Conditions.isTrue(pod(node), "Ready")));
         api.post(MAPS, "{\"metadata\":{\"name\":\"register\"},\"data\":{\"value\":\"old\"}}");
-    }
-
-    @AfterAll
-    void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     private Api at(String node) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.OwnCluster;
@@ -22,11 +23,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -41,10 +42,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A cluster of three nodes that are stopped, paused, disconnected and killed during writes. */
-@OwnCluster
+/** A cluster of three nodes that are stopped, paused and killed during writes. */
+@OwnCluster(OwnCluster.Shape.THREE_CONTROL_NODES)
+@Order(2)
+@ExtendWith(ClusterExtension.class)
 @Isolated("a node that starves is removed from its cluster, as if it had failed")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -58,19 +62,15 @@ class ITNodeFailures {
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final int REPLICAS = 6;
     private static final int REGISTERS = 20;
-    private static final int FAULTS = Integer.getInteger("troupe.faults", 2);
 
-    private final long seed = Long.getLong("troupe.random.seed", 1);
-    private final Random random = new Random(seed);
     private ClusterUnderTest cluster;
     private Api api;
     private Kubectl kubectl;
     private Path shared;
 
     @BeforeAll
-    void start() throws IOException {
-        System.out.println("ITNodeFailures: seed " + seed);
-        cluster = ClusterUnderTest.start(3);
+    void start(ClusterUnderTest given) throws IOException {
+        cluster = given;
         api = Api.of(cluster.kubeconfig(), SHORT_TIMEOUT);
         kubectl = Kubectl.of(cluster.kubeconfig());
         shared = Files.createDirectory(cluster.directory().resolve("shared"));
@@ -80,10 +80,8 @@ class ITNodeFailures {
     }
 
     @AfterAll
-    void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
+    void cleanUp() {
+        kubectl.run("delete", "deployment/web", "replicaset/single", "--ignore-not-found", "--wait=false");
     }
 
     private boolean isReady(String node) {
@@ -135,43 +133,16 @@ class ITNodeFailures {
     @Order(2)
     void aShortPauseMovesNothing() throws Exception {
         Map<String, Set<String>> before = running();
-        LocalClusterFault.pause(cluster, "node-2", Duration.ofSeconds(2));
+        cluster.node("node-2").pause();
+        new CountDownLatch(1).await(2, TimeUnit.SECONDS); // the length of the fault
+        cluster.node("node-2").resume();
         awaitTrue("node-2 answers", () -> isReady("node-2"));
         assertThat(running()).isEqualTo(before);
     }
 
     @Test
     @Order(3)
-    void aKilledNodesPodsRunElsewhere() {
-        long began = System.nanoTime();
-        // Its JVM dies at once; the end of all its containers takes seconds, for which nothing waits.
-        CompletableFuture<Void> killed = CompletableFuture.runAsync(cluster.node("node-3")::kill);
-        awaitTrue("node-3 is NotReady", () -> !isReady("node-3"));
-        long notReady = System.nanoTime();
-        awaitTrue("replacements run", () -> {
-            Map<String, Set<String>> now = running();
-            return !now.containsKey("node-3") && count(now) == REPLICAS;
-        });
-        System.out.printf(
-                "killed node: NotReady after %d ms, replaced after %d ms%n",
-                (notReady - began) / 1_000_000, (System.nanoTime() - began) / 1_000_000);
-        JsonNode node = SeveralNodes.read(api, "/api/v1/nodes/node-3");
-        assertThat(node.at("/spec/taints").findValuesAsText("key")).containsOnly("node.kubernetes.io/unreachable");
-        killed.join();
-        cluster.node("node-3").start();
-        awaitWhole();
-        awaitTrue(
-                "what was on node-3 is gone",
-                () -> api.get(PODS + "?labelSelector=app%3Dweb")
-                                .json()
-                                .path("items")
-                                .size()
-                        == REPLICAS);
-    }
-
-    @Test
-    @Order(4)
-    void theNodeThatServesTheClustersAddressMayDie() throws IOException {
+    void theAddressAndThePodsOfAKilledNodeMove() throws IOException {
         String holder = holder();
         long from = SeveralNodes.read(api, CONFIG_MAPS)
                 .at("/metadata/resourceVersion")
@@ -185,6 +156,15 @@ class ITNodeFailures {
             awaitTrue("writes again", () -> writers.acknowledged().size() > before + 100);
             System.out.printf("killed address: writes again after %d ms%n", (System.nanoTime() - began) / 1_000_000);
         }
+        awaitTrue(holder + " is NotReady", () -> !isReady(holder));
+        awaitTrue("replacements run", () -> {
+            Map<String, Set<String>> now = running();
+            return !now.containsKey(holder) && count(now) == REPLICAS;
+        });
+        assertThat(SeveralNodes.read(api, "/api/v1/nodes/" + holder)
+                        .at("/spec/taints")
+                        .findValuesAsText("key"))
+                .containsOnly("node.kubernetes.io/unreachable");
         assertThat(writers.stored()).containsAllEntriesOf(writers.acknowledged());
         try (Watching watching = Watching.open(api, CONFIG_MAPS + "?watch=true&resourceVersion=" + from)) {
             SeveralNodes.create(api, CONFIG_MAPS, "{\"metadata\":{\"name\":\"the-last\"}}");
@@ -196,6 +176,13 @@ class ITNodeFailures {
         }
         cluster.node(holder).start();
         awaitWhole();
+        awaitTrue(
+                "its former pods are gone",
+                () -> api.get(PODS + "?labelSelector=app%3Dweb")
+                                .json()
+                                .path("items")
+                                .size()
+                        == REPLICAS);
     }
 
     /** The node that has the cluster's address. */
@@ -208,11 +195,10 @@ class ITNodeFailures {
         throw new AssertionError("no node has the cluster's address");
     }
 
-    @Test
-    @Order(5)
-    @Tag("long")
-    @Timeout(value = 2, unit = TimeUnit.HOURS) // depends on the requested number of faults; each step has a limit
-    void anExclusivePodNeverRunsTwice() throws Exception {
+    /** Returns its node, which is not the one with the cluster's address. */
+    private String startExclusivePod() {
+        String holder = holder();
+        kubectl.run("cordon", holder);
         kubectl.apply("""
             apiVersion: apps/v1
             kind: ReplicaSet
@@ -231,17 +217,18 @@ class ITNodeFailures {
                     volumeMounts: [{name: shared, mountPath: /shared}]
                   volumes: [{name: shared, hostPath: {path: "%s"}}]
             """.formatted(shared));
-        for (int fault = 0; fault < FAULTS; fault++) {
-            LocalClusterFault.random(cluster, awaitSingle(), random, fault == 0, () -> runs().size() > 1);
-            awaitWhole();
-        }
+        String node = awaitSingle();
+        kubectl.run("uncordon", holder);
+        return node;
+    }
+
+    private void assertThatItNeverRanTwice() throws IOException {
         awaitSingle();
         List<Run> runs = runs();
-        System.out.println("exclusive pod: " + runs.size() + " instances after " + FAULTS + " faults, seed " + seed);
         assertThat(runs).hasSizeGreaterThan(1);
         for (int i = 1; i < runs.size(); i++) {
             assertThat(runs.get(i).first())
-                    .as("%s began while %s ran, seed %d", runs.get(i), runs.get(i - 1), seed)
+                    .as("%s began while %s ran", runs.get(i), runs.get(i - 1))
                     .isGreaterThanOrEqualTo(runs.get(i - 1).last());
         }
     }
@@ -281,11 +268,10 @@ class ITNodeFailures {
     }
 
     @Test
-    @Order(6)
+    @Order(4)
     @Tag("long")
     @Timeout(value = 2, unit = TimeUnit.HOURS) // depends on the requested number of restarts; each step has a limit
     void aRollingRestartLosesNoWriteNoEventAndNoPod() throws Exception {
-        kubectl.run("delete", "replicaset", "single", "--ignore-not-found", "--wait=false");
         Map<String, Set<String>> before = newPods();
         RollingRestart.of(cluster, api).run("rolling", ROLLS);
         awaitWhole();
@@ -303,10 +289,10 @@ class ITNodeFailures {
 
     /** A suspended JVM answers requests after it continues: with the state at that time, or not at all. */
     @Test
-    @Order(7)
+    @Order(5)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void aJvmThatWakesAnswersNothingStale() throws Exception {
-        String sleeper = holder().equals("node-2") ? "node-3" : "node-2";
+    void aJvmThatWakesAnswersNothingStaleAndItsExclusivePodHasNotRunTwice() throws Exception {
+        String sleeper = startExclusivePod();
         Api patient = Api.of(cluster.kubeconfig(), TIMEOUT.dividedBy(9)).at(cluster.address(sleeper));
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < REGISTERS; i++) {
@@ -326,6 +312,7 @@ class ITNodeFailures {
                 writes.add(CompletableFuture.runAsync(() -> writeNew(path), threads));
             }
             CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).join();
+            awaitTrue("another pod runs", () -> runs().size() > 1);
             for (String path : paths) {
                 answers.add(CompletableFuture.supplyAsync(() -> value(patient.get(path)), threads));
             }
@@ -338,6 +325,7 @@ class ITNodeFailures {
         System.out.println("asked while it stood still, answers " + told);
         assertThat(told).doesNotContain("old");
         awaitWhole();
+        assertThatItNeverRanTwice();
     }
 
     private void writeNew(String path) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.LocalShell;
@@ -30,9 +31,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One control node and two workers: no container ends while a JVM or a link is away. */
-@OwnCluster
+@OwnCluster(OwnCluster.Shape.TWO_WORKERS)
+@Order(1)
+@ExtendWith(ClusterExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
@@ -51,8 +55,8 @@ class ITOutages {
     private Kubectl kubectl;
 
     @BeforeAll
-    void start() throws IOException {
-        cluster = ClusterUnderTest.start(3, 1);
+    void start(ClusterUnderTest given) throws IOException {
+        cluster = given;
         api = Api.of(cluster.kubeconfig(), Duration.ofSeconds(3));
         kubectl = Kubectl.of(cluster.kubeconfig());
         kubectl.run("label", "node", "node-2", "node-3", "pool=workers");
@@ -65,10 +69,18 @@ class ITOutages {
     }
 
     @AfterAll
-    void stop() {
-        if (cluster != null) {
-            cluster.close();
+    void cleanUp() {
+        kubectl.run("delete", "deployments,statefulsets,pods", "--all", "--wait=false");
+        List.of("node-2", "node-3").forEach(worker -> cluster.node(worker).start());
+        for (String worker : List.of("node-2", "node-3")) {
+            kubectl.attempt("", "taint", "node", worker, "node.kubernetes.io/out-of-service-");
         }
+        awaitWorkers();
+        awaitTrue("all pods are gone", () -> pods().isEmpty());
+        awaitTrue(
+                "no node has a taint",
+                () -> SeveralNodes.read(api, "/api/v1/nodes").findValues("taints").stream()
+                        .allMatch(JsonNode::isEmpty));
     }
 
     private List<JsonNode> pods() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Forwarded;
 import dev.troupe.multijvm.Kubectl;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -36,9 +36,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One control node and two workers: what workers can do, what they may not do, and failures of both kinds. */
-@OwnCluster
+@OwnCluster(OwnCluster.Shape.TWO_WORKERS)
+@Order(2)
+@ExtendWith(ClusterExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
@@ -89,8 +92,8 @@ class ITWorkerNodes {
     private Balancers balancers;
 
     @BeforeAll
-    void start() throws IOException {
-        cluster = ClusterUnderTest.start(3, 1);
+    void start(ClusterUnderTest given) throws IOException {
+        cluster = given;
         api = cluster.api();
         kubectl = Kubectl.of(cluster.kubeconfig());
         balancers = new Balancers(cluster, kubectl);
@@ -99,11 +102,6 @@ class ITWorkerNodes {
         kubectl.run(
                 "create", "deployment", "web", "--image=nginx:1.14.2", "--replicas=" + REPLICAS, "--", "sleep", "3600");
         kubectl.run("rollout", "status", "deployment/web", "--timeout=150s");
-    }
-
-    @AfterAll
-    void stop() {
-        cluster.close();
     }
 
     private boolean isReady(String node) {

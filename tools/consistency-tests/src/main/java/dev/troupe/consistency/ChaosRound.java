@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * checked. So histories stay short, and no round affects the next.
  */
 final class ChaosRound {
-    private static final int FAULTS = 6;
+    private static final int FAULTS = 12;
     private static final int REGISTERS = 4;
     private static final int REGISTER_CLIENTS = 4;
     private static final int MAKERS = 2;

@@ -38,22 +38,28 @@ public final class ChaosRun {
      * @throws IOException if no cluster can be created
      */
     public static ChaosReport run(Settings settings, Consumer<String> say) throws IOException, InterruptedException {
-        say.accept("chaos: seed " + settings.seed());
-        Random random = new Random(settings.seed());
         try (ChaosCluster cluster = ChaosCluster.start(settings.nodes(), settings.sharedDatabase())) {
-            Faults faults = new Faults(cluster, random, settings.duration());
-            ChaosReport report = ChaosReport.NOTHING;
-            for (int number = 1; report.violations().isEmpty() && !faults.areOver(); number++) {
-                ChaosRound round = new ChaosRound(cluster, number, random.nextLong(), say);
-                ChaosReport more = round.run(faults);
-                say.accept("round " + number + ": " + more.line());
-                report = report.plus(more);
-                if (!more.violations().isEmpty()) {
-                    more.violations().forEach(violation -> say.accept("VIOLATION " + violation));
-                    say.accept("logs and history: " + Evidence.save(cluster, round.history()));
-                }
-            }
-            return report;
+            return run(cluster, settings.duration(), settings.seed(), say);
         }
+    }
+
+    /** The same on a cluster that runs. */
+    public static ChaosReport run(ChaosCluster cluster, @Nullable Duration duration, long seed, Consumer<String> say)
+            throws IOException, InterruptedException {
+        say.accept("chaos: seed " + seed);
+        Random random = new Random(seed);
+        Faults faults = new Faults(cluster, random, duration);
+        ChaosReport report = ChaosReport.NOTHING;
+        for (int number = 1; report.violations().isEmpty() && !faults.areOver(); number++) {
+            ChaosRound round = new ChaosRound(cluster, number, random.nextLong(), say);
+            ChaosReport more = round.run(faults);
+            say.accept("round " + number + ": " + more.line());
+            report = report.plus(more);
+            if (!more.violations().isEmpty()) {
+                more.violations().forEach(violation -> say.accept("VIOLATION " + violation));
+                say.accept("logs and history: " + Evidence.save(cluster, round.history()));
+            }
+        }
+        return report;
     }
 }

@@ -21,6 +21,9 @@ public final class RegisterClient extends Worker {
     private static final int SERVER_ERRORS = 500;
     private static final int MAX_BREATH_MILLIS = 60;
 
+    /** Without it, failing requests would take the processor from the nodes that start. */
+    private static final int MAX_BACK_OFF_MILLIS = 400;
+
     private final String name;
     private final Connection connection;
     private final ConfigMaps objects;
@@ -70,7 +73,7 @@ public final class RegisterClient extends Worker {
         if (found.isPresent() && random.nextBoolean()) {
             swap(register, found.get());
         }
-        breathe(random.nextInt(MAX_BREATH_MILLIS));
+        breathe(random.nextInt(found.isPresent() ? MAX_BREATH_MILLIS : MAX_BACK_OFF_MILLIS));
     }
 
     /**

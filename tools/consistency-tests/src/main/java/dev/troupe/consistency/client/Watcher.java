@@ -29,7 +29,7 @@ public abstract class Watcher extends Worker {
     private static final int OK = 200;
     private static final int EXPIRED = 410;
     private static final int TIMEOUT = 504;
-    private static final long BREATH_MILLIS = 50;
+    private static final long BREATH_MILLIS = 300;
 
     private final Connection connection;
     private final String path;
