@@ -308,7 +308,7 @@ public final class LocalCluster {
         });
         ControlGroups.removeTree(Path.of(NodeConfiguration.cgroupRoot(cluster)));
         cluster.databaseHost().ifPresent(host -> new LocalDatabase(directory, cluster, host, networkBridge).stop());
-        ControlGroups.removeTree(Path.of(NodeConfiguration.nodesCgroup(cluster)));
+        new LocalCgroups(cluster).remove();
         if (!cluster.isolated()) {
             new LocalNat(cluster, networkBridge).remove();
         }

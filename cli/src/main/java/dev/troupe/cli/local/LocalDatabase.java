@@ -130,7 +130,7 @@ public final class LocalDatabase {
                 bridge.namespaceFile(host));
         try {
             EmbeddedPostgres server = EmbeddedPostgres.startExposed(settings(), exposure);
-            ProcessHandle.of(server.pid()).ifPresent(process -> NodeConfiguration.prefer(cluster, process));
+            ProcessHandle.of(server.pid()).ifPresent(process -> new LocalCgroups(cluster).add(host, process));
             return server.address();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the database: " + Failures.text(e), e);

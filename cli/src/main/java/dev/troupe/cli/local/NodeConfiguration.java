@@ -7,7 +7,6 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpRanges;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.network.ClusterNetwork;
@@ -54,16 +53,6 @@ final class NodeConfiguration {
     /** The parent of the control groups of all nodes' pods. */
     static String cgroupRoot(ClusterState cluster) {
         return "/troupe-" + cluster.id();
-    }
-
-    /** The control group of all nodes' own processes and of their database. */
-    static String nodesCgroup(ClusterState cluster) {
-        return NodeCgroup.beside(cgroupRoot(cluster));
-    }
-
-    /** Gives a process of the cluster's own, and all that it starts, more weight than pods have. */
-    static void prefer(ClusterState cluster, ProcessHandle process) {
-        new NodeCgroup(Path.of("/sys/fs/cgroup"), nodesCgroup(cluster)).add(process);
     }
 
     /** The folder where a node's agent lists the exclusive pods that may run on it. */

@@ -101,7 +101,7 @@ final class NodeProcess {
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .directory(directory.node(node.name()).toFile())
                     .start();
-            NodeConfiguration.prefer(cluster, process.toHandle());
+            new LocalCgroups(cluster).add(node, process.toHandle());
             ElasticDeadline deadline = ElasticDeadline.after(SPAWN, process.toHandle());
             while (!Files.exists(directory.pidFile(node.name()))) {
                 if (deadline.hasPassed() || !process.isAlive()) {

@@ -17,17 +17,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeCgroup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCgroup.class);
 
-    /** A kernel has the files of those I/O schedulers that it was built with. */
-    private static final Map<String, String> WEIGHTS = Map.of(
-            "cpu.weight", "500",
-            "cpu.shares", "5120",
-            "io.weight", "default 500",
-            "io.bfq.weight", "500",
-            "blkio.bfq.weight", "500",
-            "blkio.weight", "1000");
+    private static final int WEIGHT = 5;
 
     private final Path mount;
     private final String name;
+    private final Map<String, String> weights;
 
     /** The group beside this root of the pods' groups. */
     public static String beside(String podsRoot) {
@@ -54,6 +48,19 @@ public final class NodeCgroup {
      * @param path as {@code /troupe-1-nodes}
      */
     public NodeCgroup(Path mount, String path) {
+        this(mount, path, WEIGHT);
+    }
+
+    /** @param weight how many times the usual one */
+    public NodeCgroup(Path mount, String path, int weight) {
+        // A kernel has the files of those I/O schedulers that it was built with.
+        this.weights = Map.of(
+                "cpu.weight", Integer.toString(100 * weight),
+                "cpu.shares", Integer.toString(1024 * weight),
+                "io.weight", "default " + 100 * weight,
+                "io.bfq.weight", Integer.toString(100 * weight),
+                "blkio.bfq.weight", Integer.toString(100 * weight),
+                "blkio.weight", "1000");
         this.mount = mount;
         this.name = path.substring(1);
     }
@@ -91,7 +98,7 @@ public final class NodeCgroup {
             }
         }
         for (Path group : groups) {
-            for (Map.Entry<String, String> weight : WEIGHTS.entrySet()) {
+            for (Map.Entry<String, String> weight : weights.entrySet()) {
                 if (Files.exists(group.resolve(weight.getKey()))) {
                     Files.writeString(group.resolve(weight.getKey()), weight.getValue());
                 }

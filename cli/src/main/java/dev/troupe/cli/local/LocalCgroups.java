@@ -1,0 +1,39 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.node.adapter.ControlGroups;
+import dev.troupe.node.adapter.NodeCgroup;
+import java.nio.file.Path;
+
+/**
+ * The control groups of a local cluster's own processes, which have more weight than its pods. Several control nodes have one
+ * each: in a common group, the one thread of a node that starts would wait behind all busy threads of the others.
+ */
+record LocalCgroups(ClusterState cluster) {
+    private static final Path MOUNT = Path.of("/sys/fs/cgroup");
+
+    /** Three nodes together have about the weight of a single one. */
+    private static final int WEIGHT_OF_ONE_OF_SEVERAL = 2;
+
+    /** Moves a process of a node or of the database's host, and all that it starts. */
+    void add(NodeState host, ProcessHandle process) {
+        boolean apart =
+                cluster.controlNodes().size() > 1 && cluster.controlNodes().contains(host);
+        NodeCgroup group =
+                apart ? new NodeCgroup(MOUNT, own(host), WEIGHT_OF_ONE_OF_SEVERAL) : new NodeCgroup(MOUNT, common());
+        group.add(process);
+    }
+
+    void remove() {
+        cluster.controlNodes().forEach(node -> ControlGroups.removeTree(Path.of(own(node))));
+        ControlGroups.removeTree(Path.of(common()));
+    }
+
+    private String common() {
+        return NodeCgroup.beside(NodeConfiguration.cgroupRoot(cluster));
+    }
+
+    private String own(NodeState node) {
+        return NodeConfiguration.cgroupRoot(cluster) + '-' + node.name();
+    }
+}
