@@ -3,7 +3,6 @@ package dev.troupe.persistence.journal;
 import dev.troupe.api.Failures;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,7 +16,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class JournalWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
-    private static final Duration BATCH_WAIT = Duration.ofMillis(2);
+
+    /** Between these limits, a batch waits as long as the last commit took: a write that just misses it would wait that long. */
+    private static final long LEAST_WAIT_NANOS = 2_000_000;
+
+    private static final long MOST_WAIT_NANOS = 30_000_000;
 
     private final WriteBatches queue;
     private final Thread thread;
@@ -29,6 +32,7 @@ public final class JournalWriter implements AutoCloseable {
     private volatile boolean open = true;
     private int inProgress;
     private long began;
+    private long took;
 
     /** Creates the next store. */
     @FunctionalInterface
@@ -41,7 +45,7 @@ public final class JournalWriter implements AutoCloseable {
      */
     public JournalWriter(BatchStore store, int maxBatchRows) {
         this.store = store;
-        this.queue = new WriteBatches(maxBatchRows, BATCH_WAIT);
+        this.queue = new WriteBatches(maxBatchRows);
         this.thread = Thread.ofPlatform().daemon().name("troupe-journal").start(this::run);
     }
 
@@ -86,7 +90,7 @@ public final class JournalWriter implements AutoCloseable {
         while (open) {
             List<WriteJob> batch = List.of();
             try {
-                batch = queue.take(inProgress);
+                batch = queue.take(inProgress, Math.clamp(took, LEAST_WAIT_NANOS, MOST_WAIT_NANOS));
                 write(batch);
             } catch (InterruptedException e) {
                 WriteJob.fail(batch, new JournalException.Unavailable("this node is stopping", true));
@@ -115,6 +119,7 @@ public final class JournalWriter implements AutoCloseable {
         long now = System.nanoTime();
         JournalMetrics.committed(
                 jobs.stream().mapToInt(job -> job.rows().size()).sum(), now - began);
+        took = now - began;
         began = now;
         inProgress = jobs.size() + queue.size();
     }

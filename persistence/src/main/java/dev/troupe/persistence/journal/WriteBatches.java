@@ -1,6 +1,5 @@
 package dev.troupe.persistence.journal;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,18 +21,15 @@ final class WriteBatches {
     private final Condition enough = lock.newCondition();
     private final Queue<WriteJob> jobs = new ArrayDeque<>();
     private final int maxRows;
-    private final long waitNanos;
 
     /** The number of jobs for which the writer waits. */
     private int wanted = 1;
 
     /**
      * @param maxRows the maximum number of rows in a batch, unless a single job has more
-     * @param wait how long a batch waits at most
      */
-    WriteBatches(int maxRows, Duration wait) {
+    WriteBatches(int maxRows) {
         this.maxRows = maxRows;
-        this.waitNanos = wait.toNanos();
     }
 
     void add(WriteJob job) {
@@ -61,8 +57,9 @@ final class WriteBatches {
      * Waits for the next batch, which is never empty.
      *
      * @param expected the number of jobs that were in progress at the end of the last commit
+     * @param waitNanos how long it waits for them at most
      */
-    List<WriteJob> take(int expected) throws InterruptedException {
+    List<WriteJob> take(int expected, long waitNanos) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             wanted = Math.min(expected, maxRows);

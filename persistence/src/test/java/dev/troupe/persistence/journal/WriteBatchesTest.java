@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class WriteBatchesTest {
-    private final WriteBatches patient = new WriteBatches(3, Duration.ofDays(1));
+    private static final long DAY = Duration.ofDays(1).toNanos();
+
+    private final WriteBatches patient = new WriteBatches(3);
 
     private static WriteJob add(WriteBatches batches) {
         WriteJob job = new WriteJob(List.of(new PendingRow("id", 1, "", 0, "", 0, "", new byte[0], "event")));
@@ -19,8 +21,9 @@ class WriteBatchesTest {
         return job;
     }
 
-    private static FutureTask<List<WriteJob>> taking(WriteBatches batches, int expected, Thread.State waiting) {
-        FutureTask<List<WriteJob>> batch = new FutureTask<>(() -> batches.take(expected));
+    private static FutureTask<List<WriteJob>> taking(
+            WriteBatches batches, int expected, long nanos, Thread.State waiting) {
+        FutureTask<List<WriteJob>> batch = new FutureTask<>(() -> batches.take(expected, nanos));
         Thread writer = Thread.ofPlatform().daemon().start(batch);
         await().until(() -> writer.getState() == waiting);
         return batch;
@@ -29,13 +32,13 @@ class WriteBatchesTest {
     @Test
     void aSingleClientNeverWaits() throws Exception {
         WriteJob job = add(patient);
-        assertThat(patient.take(1)).containsExactly(job);
+        assertThat(patient.take(1, DAY)).containsExactly(job);
     }
 
     @Test
     void waitsForTheExpectedWrites() throws Exception {
         WriteJob first = add(patient);
-        FutureTask<List<WriteJob>> batch = taking(patient, 2, Thread.State.TIMED_WAITING);
+        FutureTask<List<WriteJob>> batch = taking(patient, 2, DAY, Thread.State.TIMED_WAITING);
         WriteJob second = add(patient);
         assertThat(batch.get()).containsExactly(first, second);
     }
@@ -43,14 +46,14 @@ class WriteBatchesTest {
     @Test
     void aFullBatchDoesNotWaitAndLeavesTheRest() throws Exception {
         List<WriteJob> jobs = List.of(add(patient), add(patient), add(patient), add(patient));
-        assertThat(patient.take(100)).isEqualTo(jobs.subList(0, 3));
+        assertThat(patient.take(100, DAY)).isEqualTo(jobs.subList(0, 3));
         assertThat(patient.size()).isOne();
     }
 
     @Test
     void theFirstWriteAfterAPauseIsTakenAlone() throws Exception {
-        WriteBatches batches = new WriteBatches(3, Duration.ofMillis(1));
-        FutureTask<List<WriteJob>> batch = taking(batches, 3, Thread.State.WAITING);
+        WriteBatches batches = new WriteBatches(3);
+        FutureTask<List<WriteJob>> batch = taking(batches, 3, 1, Thread.State.WAITING);
         WriteJob job = add(batches);
         assertThat(batch.get()).containsExactly(job);
     }
