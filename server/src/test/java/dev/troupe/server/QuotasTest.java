@@ -19,14 +19,15 @@ import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaClient;
 import dev.troupe.resource.quota.QuotaCommand;
 import dev.troupe.resource.quota.QuotaLedger;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.PodBuilder;
 import dev.troupe.testkit.RecordedEvents;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,10 +42,11 @@ import org.junit.jupiter.api.Test;
 /** Quotas with the rules of real entities, the real ledger, and several API servers. */
 final class QuotasTest {
     private static final Config LOCAL =
-            ConfigFactory.parseString("pekko.actor.provider = local").withFallback(ConfigFactory.defaultReference());
+            ConfigFactory.parseString("pekko.actor.provider = local").withFallback(ActorTime.config());
     private static final ResourceKey QUOTA = new ResourceKey(Resources.RESOURCE_QUOTAS, "default", "q");
 
-    private final InstantSource clock = InstantSource.system();
+    private final ManualClock clock =
+            new ManualClock().driving(time -> ActorTime.of(this.ledger).advance(time));
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
     private final ActorSystem<QuotaCommand> ledger = ActorSystem.create(
             QuotaLedger.create(
@@ -99,9 +101,8 @@ final class QuotasTest {
     }
 
     private void awaitUsed(String used) {
-        await().untilAsserted(() -> assertThat(
-                        cluster.existing(QUOTA).tree().at("/status/used").toString())
-                .isEqualTo(used.replace('\'', '"')));
+        clock.pass(Duration.ofSeconds(2));
+        assertThat(cluster.existing(QUOTA).tree().at("/status/used").toString()).isEqualTo(used.replace('\'', '"'));
     }
 
     private List<ApiException> createAtOnce(int count) {
@@ -182,9 +183,8 @@ final class QuotasTest {
                         .put("configmaps", "3"));
         awaitUsed("{'configmaps':'0','pods':'0'}");
         long head = cluster.head();
-        await("nothing is written without a change")
-                .during(Duration.ofMillis(500))
-                .until(() -> cluster.head() == head);
+        clock.pass(Duration.ofMinutes(1));
+        assertThat(cluster.head()).as("nothing is written without a change").isEqualTo(head);
         assertThat(cluster.existing(QUOTA).tree().at("/status/hard/pods").asText())
                 .isEqualTo("2");
     }

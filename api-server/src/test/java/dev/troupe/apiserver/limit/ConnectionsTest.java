@@ -20,8 +20,12 @@ class ConnectionsTest {
     private static final Duration AT_MOST = Duration.ofSeconds(10);
 
     private final AtomicLong clock = new AtomicLong();
+    private final AtomicLong looks = new AtomicLong();
     private final Connections connections = new Connections(
-            LimitSettings.from(ConfigFactory.load().getConfig("troupe.api.limits")), WORKER::equals, clock::get);
+            LimitSettings.from(ConfigFactory.load().getConfig("troupe.api.limits")), WORKER::equals, () -> {
+                looks.incrementAndGet();
+                return clock.get();
+            });
     private final EmbeddedChannel server = new EmbeddedChannel(connections);
 
     /** A client's connection to an address of this machine, before the end of its handshake. */
@@ -74,7 +78,9 @@ class ConnectionsTest {
         CompletableFuture<Void> drained = connections.drain(ADDRESS, AT_MOST).toCompletableFuture();
         Accepted meanwhile = accept(ADDRESS);
         first.close();
-        await().during(Duration.ofMillis(200)).until(() -> !drained.isDone());
+        looks.set(0);
+        await("it has looked at the clock again and again").until(() -> looks.get() > 10);
+        assertThat(drained).isNotDone();
         assertThat(meanwhile.isOpen()).isTrue();
         meanwhile.close();
         await().until(drained::isDone);

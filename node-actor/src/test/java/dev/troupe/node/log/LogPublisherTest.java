@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -54,6 +54,7 @@ class LogPublisherTest {
         private final StringBuffer text = new StringBuffer();
         private final long demand;
         private volatile Flow.@Nullable Subscription subscription;
+        private volatile Thread publisher = Thread.currentThread();
         private volatile boolean complete;
         private volatile @Nullable Throwable failure;
 
@@ -69,6 +70,7 @@ class LogPublisherTest {
 
         @Override
         public void onNext(ByteBuffer chunk) {
+            publisher = Thread.currentThread();
             text.append(StandardCharsets.UTF_8.decode(chunk));
         }
 
@@ -301,6 +303,8 @@ class LogPublisherTest {
         await().until(() -> reader.text.length() > 0);
         int first = reader.text.length();
         assertThat(first).isLessThan(100_000);
-        await().during(Duration.ofMillis(100)).until(() -> reader.text.length() == first);
+        await("it waits for demand")
+                .until(reader.publisher::getState, Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING)::contains);
+        assertThat(reader.text).hasSize(first);
     }
 }

@@ -3,7 +3,6 @@ package dev.troupe.service.bgp;
 import static dev.troupe.service.bgp.BgpCluster.V4;
 import static dev.troupe.service.bgp.BgpCluster.V6;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,11 +21,13 @@ import dev.troupe.service.bgp.plan.SessionState;
 import dev.troupe.service.bgp.plan.SessionState.Reason;
 import dev.troupe.service.bgp.plan.SpeakerPlan;
 import dev.troupe.service.loadbalancer.BalancedServices;
+import dev.troupe.testkit.ActorTime;
+import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.Metrics;
 import dev.troupe.testkit.RecordedEvents;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -141,9 +142,9 @@ class BgpSpeakerTest {
 
     @Test
     void aMissingProgramIsReportedOnceOnTheNodeAndThePeer(@TempDir Path run) {
-        ActorTestKit actors = ActorTestKit.create();
+        ActorTestKit actors = ActorTestKit.create(ActorTime.config());
         try {
-            InstantSource clock = InstantSource.system();
+            ManualClock clock = new ManualClock(Instant.now()).driving(ActorTime.of(actors.system())::advance);
             actors.spawn(BgpPeerStatusController.create(
                     new Controller.Context(cluster.objects, cluster.objects, new RecordedEvents(), clock)));
             BirdProcess none = new BirdProcess(run, List.of(run), Duration.ofSeconds(1));
@@ -158,7 +159,8 @@ class BgpSpeakerTest {
                     Duration.ofMillis(10),
                     Runnable::run)));
             ResourceKey peer = cluster.peer("lonely", "{}");
-            await().until(() -> status(peer).path("reason").asText().equals("BirdMissing"));
+            clock.pass(Duration.ofMinutes(1));
+            assertThat(status(peer).path("reason").asText()).isEqualTo("BirdMissing");
             assertThat(status(peer).path("sessions").asText()).isEqualTo("0/2");
             assertThat(status(peer).at("/conditions/0/message").asText())
                     .startsWith("node-1: the program bird is not installed")
@@ -166,13 +168,15 @@ class BgpSpeakerTest {
             assertThat(Metrics.value("troupe_bgp_announced_addresses", "family", "IPv6"))
                     .isEqualTo(1);
             long head = cluster.objects.head();
-            await().during(Duration.ofMillis(300)).until(() -> cluster.objects.head() == head);
+            clock.pass(Duration.ofMinutes(1));
+            assertThat(cluster.objects.head()).isEqualTo(head);
 
             cluster.objects.edit(
                     peer,
                     tree -> tree.withObject("/spec/nodeSelector/matchLabels").put("rack", "none"));
-            await().until(() -> !cluster.condition(1, "lonely").exists());
-            await().until(() -> status(peer).at("/conditions/0/reason").asText().equals("NoNodeSelected"));
+            clock.pass(Duration.ofMinutes(1));
+            assertThat(cluster.condition(1, "lonely").exists()).isFalse();
+            assertThat(status(peer).at("/conditions/0/reason").asText()).isEqualTo("NoNodeSelected");
         } finally {
             actors.shutdownTestKit();
         }

@@ -41,9 +41,14 @@ final class GatewayCluster implements AutoCloseable {
             .build();
 
     final InMemoryCluster objects = new InMemoryCluster(InstantSource.system(), kinds());
-    private final ActorTestKit testKit = ActorTestKit.create();
+    private final ActorTestKit testKit;
 
     GatewayCluster() {
+        this(ActorTestKit.create());
+    }
+
+    GatewayCluster(ActorTestKit testKit) {
+        this.testKit = testKit;
         objects.use(Resources.ENDPOINT_SLICES, new ResourceStrategy() {
             /** The API takes no slice with the loopback address of this node. No test sends a packet to the other one. */
             @Override

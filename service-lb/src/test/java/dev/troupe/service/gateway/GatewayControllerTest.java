@@ -2,17 +2,18 @@ package dev.troupe.service.gateway;
 
 import static dev.troupe.service.gateway.GatewayCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.service.gateway.plan.ProxyPorts;
+import dev.troupe.testkit.ActorTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,9 @@ final class GatewayControllerTest {
     private static final String ACCEPTED = "Accepted=True/Accepted";
     private static final String RESOLVED = "ResolvedRefs=True/ResolvedRefs";
 
-    private final GatewayCluster cluster = new GatewayCluster();
+    private final ActorTestKit actors = ActorTestKit.create(ActorTime.config());
+    private final ActorTime time = ActorTime.of(actors.system());
+    private final GatewayCluster cluster = new GatewayCluster(actors);
 
     @AfterEach
     void end() {
@@ -164,8 +167,10 @@ final class GatewayControllerTest {
                         + slice.view().at("/ports/0/port"))
                 .containsExactly("[[\"192.0.2.1\"]] " + port, "[[\"2001:db8::1\"]] " + port);
 
+        time.rest();
         long head = cluster.objects.head();
-        await().during(Duration.ofMillis(200)).until(() -> cluster.objects.head() <= head + 2);
+        time.advance(Duration.ofMinutes(1));
+        assertThat(cluster.objects.head()).isEqualTo(head);
 
         cluster.objects.remove(GatewayCluster.key("Gateway", "shop/web"));
         eventually(() -> assertThat(cluster.objects.find(service)).isEmpty());

@@ -10,9 +10,10 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.ManualClock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,8 +28,9 @@ final class IngressStatusControllerTest {
     private static final ResourceKey SECOND = ResourceKey.clusterScoped("nodes", "second");
     private static final ResourceKey CLASS = ResourceKey.clusterScoped("ingressclasses.networking.k8s.io", "ours");
 
-    private final ActorTestKit testKit = ActorTestKit.create();
-    private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
+    private final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    private final ManualClock clock = new ManualClock().driving(ActorTime.of(testKit.system())::advance);
+    private final InMemoryCluster cluster = new InMemoryCluster(clock);
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     private void begin() {
@@ -36,7 +38,7 @@ final class IngressStatusControllerTest {
                 cluster,
                 cluster,
                 (about, path, type, reason, message, component) -> events.add(reason + ": " + message),
-                InstantSource.system());
+                clock);
         testKit.spawn(IngressStatusController.create(parts));
     }
 
@@ -77,8 +79,9 @@ final class IngressStatusControllerTest {
         return told.toString().strip();
     }
 
-    private void awaitTold(String addresses) {
-        await().atMost(TIMEOUT).until(() -> told().equals(addresses));
+    private void assertTold(String addresses) {
+        clock.pass(Duration.ofMinutes(1));
+        assertThat(told()).isEqualTo(addresses);
     }
 
     @Test
@@ -87,17 +90,17 @@ final class IngressStatusControllerTest {
         createNode("second", "10.0.0.2");
         createIngress("ours");
         begin();
-        awaitTold("10.0.0.2");
+        assertTold("10.0.0.2");
         createNode("first", "10.0.0.1");
-        awaitTold("10.0.0.1 10.0.0.2");
+        assertTold("10.0.0.1 10.0.0.2");
         ready(SECOND, "Unknown");
-        awaitTold("10.0.0.1");
+        assertTold("10.0.0.1");
         ready(SECOND, "True");
-        awaitTold("10.0.0.1 10.0.0.2");
+        assertTold("10.0.0.1 10.0.0.2");
         cluster.remove(FIRST);
-        awaitTold("10.0.0.2");
+        assertTold("10.0.0.2");
         cluster.remove(SECOND);
-        awaitTold("");
+        assertTold("");
     }
 
     @Test
@@ -112,12 +115,12 @@ final class IngressStatusControllerTest {
                         .addObject()
                         .put("ip", "203.0.113.1"));
         createNode("second", "10.0.0.2");
-        await().during(Duration.ofMillis(300)).atMost(TIMEOUT).until(() -> told().equals("203.0.113.1"));
+        assertTold("203.0.113.1");
         createClass();
-        awaitTold("10.0.0.1 10.0.0.2");
+        assertTold("10.0.0.1 10.0.0.2");
         cluster.remove(CLASS);
         ready(SECOND, "False");
-        await().during(Duration.ofMillis(300)).atMost(TIMEOUT).until(() -> told().equals("10.0.0.1 10.0.0.2"));
+        assertTold("10.0.0.1 10.0.0.2");
     }
 
     @Test
@@ -130,7 +133,7 @@ final class IngressStatusControllerTest {
         createNode("first", "10.0.0.1");
         createIngress("ours");
         begin();
-        awaitTold("10.0.0.1");
+        assertTold("10.0.0.1");
         assertThat(refused).hasValueGreaterThan(2);
     }
 
@@ -147,7 +150,7 @@ final class IngressStatusControllerTest {
         createNode("first", "10.0.0.1");
         createIngress("ours");
         begin();
-        awaitTold("10.0.0.1");
+        assertTold("10.0.0.1");
         int before = written.get();
         cluster.edit(
                 FIRST,
@@ -156,7 +159,7 @@ final class IngressStatusControllerTest {
                 INGRESS,
                 ingress -> Json.child(Json.child(ingress, "metadata"), "labels").put("team", "b"));
         createNode("second", "10.0.0.2");
-        awaitTold("10.0.0.1 10.0.0.2");
+        assertTold("10.0.0.1 10.0.0.2");
         assertThat(written).hasValue(before + 1);
     }
 
@@ -174,7 +177,7 @@ final class IngressStatusControllerTest {
         cluster.edit(
                 INGRESS, web -> web.withObject("/metadata/annotations").put("haproxy.org/auth-type", "basic-auth"));
         createNode("first", "10.0.0.1");
-        awaitTold("10.0.0.1");
+        assertTold("10.0.0.1");
         assertThat(events)
                 .containsExactly(
                         "ClassNotFound: the IngressClass ours does not exist, so Troupe does not serve this Ingress",

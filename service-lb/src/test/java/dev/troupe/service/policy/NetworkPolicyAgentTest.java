@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +37,7 @@ class NetworkPolicyAgentTest {
     private final PodPolicyBarrier gate = new PodPolicyBarrier();
     private final List<String> scripts = new CopyOnWriteArrayList<>();
     private final Executor blocking = ForkJoinPool.commonPool();
+    private final AtomicInteger refusals = new AtomicInteger();
     private volatile boolean refuses;
     private @Nullable ActorSystem<NetworkPolicyAgent.Command> agent;
 
@@ -55,6 +57,7 @@ class NetworkPolicyAgentTest {
 
     private void apply(String script) throws IOException {
         if (refuses) {
+            refusals.incrementAndGet();
             throw new IOException("nft refused the rules");
         }
         scripts.add(script);
@@ -79,7 +82,8 @@ class NetworkPolicyAgentTest {
         CompletableFuture<Void> waiting = start("10.17.1.7");
         refuses = true;
         begin();
-        await().during(Duration.ofMillis(200)).atMost(TIMEOUT).until(() -> !waiting.isDone());
+        await("its second attempt").until(() -> refusals.get() >= 2);
+        assertThat(waiting).isNotDone();
         refuses = false;
         await().atMost(TIMEOUT).until(waiting::isDone);
         assertThat(waiting).isCompleted();

@@ -40,6 +40,13 @@ public final class ManualClock implements InstantSource {
         driven.forEach(other -> other.accept(duration));
     }
 
+    /** Advances in a hundred steps, so that repeated and chained timers fire too. */
+    public void pass(Duration duration) {
+        for (int step = 0; step < 100; step++) {
+            advance(duration.dividedBy(100));
+        }
+    }
+
     /** Passes every later {@link #advance} on to {@code other}. */
     public ManualClock driving(Consumer<Duration> other) {
         driven.add(other);
