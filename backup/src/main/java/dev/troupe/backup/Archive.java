@@ -218,13 +218,13 @@ public final class Archive implements AutoCloseable {
     }
 
     /** Decrypts a file. */
-    void read(String path, OutputStream target) throws IOException {
+    public void read(String path, OutputStream target) throws IOException {
         read(path, plain -> copy(plain, target));
     }
 
     /** Reads only the file's beginning. */
-    BackupSource.Origin origin(BackupFile file) throws IOException {
-        return read(file.path(), plain -> new BackupSource.Origin(plain, file.after() == 0));
+    BackupSource.Origin origin(BackupFile file, BackupSource journal) throws IOException {
+        return read(file.path(), plain -> journal.origin(plain, file.after() == 0));
     }
 
     private <T> T read(String path, Reading<T> reading) throws IOException {

@@ -20,12 +20,12 @@ record ArchiveGuard(Archive archive, BackupSource journal) {
         for (BackupFile file : files.reversed().stream().limit(MAX_UNREADABLE).toList()) {
             BackupSource.Origin origin;
             try {
-                origin = archive.origin(file);
+                origin = archive.origin(file, journal);
             } catch (Archive.Damaged e) {
                 LoggerFactory.getLogger(ArchiveGuard.class).warn("{}", Failures.text(e));
                 continue;
             }
-            return journal.contradicts(origin);
+            return origin.isForeign();
         }
         return false;
     }

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps an archive current: with full backups when they are due, and with the changes between them. One thread may do each. */
-final class ArchiveWriter {
+public final class ArchiveWriter {
     /** How far the clocks of two control nodes may differ without a needless full backup. */
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
@@ -81,7 +81,7 @@ final class ArchiveWriter {
     private record Sighting(Instant full, long nanos) {}
 
     /** @param nanos a clock that cannot be set */
-    ArchiveWriter(
+    public ArchiveWriter(
             Archive archive,
             BackupSource journal,
             Spool spool,
@@ -104,7 +104,7 @@ final class ArchiveWriter {
      * @param head the journal's newest revision
      * @return the time of the newest full backup
      */
-    Instant backUpIfDue(long head) throws IOException {
+    public Instant backUpIfDue(long head) throws IOException {
         BackupFile newest;
         try {
             newest = newestOrNew(head);
@@ -292,7 +292,7 @@ final class ArchiveWriter {
      *
      * @param head the journal's newest revision, as far as this node knows
      */
-    void ship(long head) throws IOException {
+    public void ship(long head) throws IOException {
         shipment.lock();
         try {
             if (shipped == 0 || refused) {

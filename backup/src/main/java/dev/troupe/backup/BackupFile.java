@@ -53,7 +53,7 @@ public record BackupFile(Instant time, long after, long head) {
     }
 
     /** Below the cluster's folder. */
-    String path() {
+    public String path() {
         return (after == 0 ? FULL + '/' + before(time) : CHANGES + '/' + before(time) + '-' + after) + '-' + head
                 + ".gz.age";
     }

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The folder in which files are written before they go to their place. It is on the database's disk, and does not fill it. */
-final class Spool {
+public final class Spool {
     private static final long MIB = 1 << 20;
     private static final long CHECK_EVERY = 8 * MIB;
     private static final long RESERVE = 1024 * MIB;
@@ -18,7 +18,7 @@ final class Spool {
     private final long reserve;
 
     /** Removes what an earlier run has left. */
-    Spool(Path folder) throws IOException {
+    public Spool(Path folder) throws IOException {
         this(folder, RESERVE);
     }
 

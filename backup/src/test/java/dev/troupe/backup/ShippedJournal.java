@@ -9,11 +9,12 @@ import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.encryption.RowCipher;
-import dev.troupe.persistence.history.BackupSource;
+import dev.troupe.persistence.history.DatabaseBackupSource;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.testkit.ManualClock;
+import dev.troupe.testkit.ProgramCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ abstract class ShippedJournal {
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxr-xr-x"));
         PersistenceSettings settings = PersistenceSettings.from(ConfigFactory.parseMap(Map.of(
                         "directory", shared.resolve("database").toString(),
-                        "binaries", shared.resolve("programs").toString()))
+                        "binaries", ProgramCache.postgres().toString()))
                 .atPath("troupe.persistence.embedded")
                 .withFallback(ConfigFactory.load()));
         postgres = EmbeddedPostgres.start(settings.embedded());
@@ -115,7 +116,7 @@ abstract class ShippedJournal {
         BackupSettings.Node node = new BackupSettings.Node("a", folder.resolve("data"), pki, pki.resolve("ca.key"));
         return new ArchiveWriter(
                 archive(),
-                new BackupSource(() -> Snapshot.open(database, RowCipher.NONE)),
+                new DatabaseBackupSource(() -> Snapshot.open(database, RowCipher.NONE)),
                 new Spool(folder.resolve("spool")),
                 new BackupSettings(Optional.of(place), SHIP, Duration.ofDays(1), Duration.ofDays(2), true, node),
                 time,

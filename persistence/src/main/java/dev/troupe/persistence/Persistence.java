@@ -36,6 +36,7 @@ import dev.troupe.persistence.plugin.JournalHints;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.JournalParts;
 import dev.troupe.persistence.replication.MemberDisks;
+import dev.troupe.persistence.replication.MemberMachine;
 import dev.troupe.persistence.replication.NodeExit;
 import dev.troupe.persistence.replication.Replication;
 import dev.troupe.persistence.replication.ReplicationSettings;
@@ -104,7 +105,8 @@ public final class Persistence implements Extension {
         database.starting(true);
         database.migrate(settings.startTimeout());
         this.replication = settings.isEmbedded()
-                ? new Replication(ReplicationSettings.from(system.settings().config()), database)
+                ? new Replication(MemberMachine.of(
+                        ReplicationSettings.from(system.settings().config()), database))
                 : null;
         boolean member = replication != null && replication.startsAsMember();
         this.readers = readers(settings.connections());
@@ -146,7 +148,7 @@ public final class Persistence implements Extension {
         this.indexer = history.indexer();
         this.compaction = new CompactionTimer(history, forgetting, settings.history());
         if (replication != null && member) {
-            writer.continueWith(() -> use(replication.resume(parts())));
+            writer.continueWith(() -> use(replication.resume(replication.host(parts()))));
         }
         database.starting(false);
     }
@@ -253,7 +255,7 @@ public final class Persistence implements Extension {
     public synchronized JournalGroup replicate(long uid) throws IOException, SQLException {
         Replication own = Objects.requireNonNull(replication, "an external database is not replicated");
         if (own.group().isEmpty()) {
-            writer.continueWith(() -> use(own.found(parts(), uid)));
+            writer.continueWith(() -> use(own.found(own.host(parts()), uid)));
         }
         return own.group().orElseThrow();
     }

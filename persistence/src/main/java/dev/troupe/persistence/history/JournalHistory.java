@@ -287,7 +287,7 @@ public final class JournalHistory implements ClusterHistory {
 
     /** For scheduled backups. */
     public BackupSource backupSource() {
-        return new BackupSource(() -> {
+        return new DatabaseBackupSource(() -> {
             replicas.catchUp();
             return reader.snapshot();
         });

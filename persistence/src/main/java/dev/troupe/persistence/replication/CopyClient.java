@@ -1,17 +1,14 @@
 package dev.troupe.persistence.replication;
 
 import dev.troupe.api.Failures;
-import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.JournalSize;
-import dev.troupe.persistence.database.Migrations;
 import dev.troupe.persistence.journal.StartProgress;
-import dev.troupe.persistence.replication.raft.MemberChannels;
-import dev.troupe.persistence.replication.raft.RaftOptions;
-import dev.troupe.persistence.replication.state.DatabaseCopy;
+import dev.troupe.persistence.replication.raft.MemberLinks;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogPosition;
+import dev.troupe.persistence.replication.state.MemberDatabase;
 import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -19,9 +16,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +31,11 @@ final class CopyClient implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ReplicationSettings settings;
-    private final Database database;
+    private final MemberClock clock;
+    private final MemberDatabase database;
     private final List<String> addresses;
     private final MemberFiles files;
-    private final MemberChannels channels;
+    private final MemberLinks channels;
     private final Path disk;
     private final LogCommand.Admit admit;
     private boolean admitted;
@@ -47,7 +45,7 @@ final class CopyClient implements AutoCloseable {
     private long needed;
 
     /** The others may compact their journal meanwhile, so an estimate expires. */
-    private long estimateExpires = System.nanoTime();
+    private long estimateExpires;
 
     /** One try with one member. */
     @FunctionalInterface
@@ -56,15 +54,16 @@ final class CopyClient implements AutoCloseable {
     }
 
     /** @param addresses of members */
-    CopyClient(ReplicationSettings settings, Database database, List<String> addresses) throws IOException {
-        this.settings = settings;
-        this.database = database;
+    CopyClient(MemberMachine machine, List<String> addresses) throws IOException {
+        this.settings = machine.settings();
+        this.clock = machine.clock();
+        this.estimateExpires = clock.nanoTime();
+        this.database = machine.database();
         this.addresses = addresses;
-        this.files = new MemberFiles(settings);
+        this.files = machine.files();
         this.disk = settings.directory().resolveSibling("");
-        this.admit = new LogCommand.Admit(
-                MemberFiles.MemberIdentity.newId(settings.name()), settings.name(), settings.address());
-        this.channels = new MemberChannels(new RaftOptions(settings), _ -> {});
+        this.admit = new LogCommand.Admit(machine.newMemberId(), settings.name(), settings.address());
+        this.channels = machine.links().open(_ -> {});
     }
 
     /** Joins as a new member, which replaces a former one with this node's name. */
@@ -88,7 +87,7 @@ final class CopyClient implements AutoCloseable {
             boolean replaced = members(address, state.group()).stream()
                     .anyMatch(member -> member.address().equals(settings.address())
                             && !member.id().equals(last.id()));
-            if (admitted || replaced || JournalSize.free(disk) < needed(address, state.group())) {
+            if (admitted || replaced || database.freeBytes() < needed(address, state.group())) {
                 return rejoin(address, state);
             }
             // A leader that has just made a copy itself has nothing later than first - 1.
@@ -120,10 +119,10 @@ final class CopyClient implements AutoCloseable {
     }
 
     private MemberFiles.MemberIdentity join(String address, String group) throws IOException, SQLException {
-        long free = JournalSize.free(disk);
+        long free = database.freeBytes();
         boolean tight = free < needed(address, group);
-        if (tight && free + JournalSize.taken(database) < needed) {
-            throw noRoom(free + JournalSize.taken(database));
+        if (tight && free + database.takenBytes() < needed) {
+            throw noRoom(free + database.takenBytes());
         }
         try {
             ask(address, group, MemberAdmission.ADMIT, admit);
@@ -138,14 +137,14 @@ final class CopyClient implements AutoCloseable {
         if (tight) {
             PROGRESS.warn("{} has no room for two databases, so this node deletes its own journal first", disk);
             files.others(addresses); // or it would start as a new cluster after a crash
-            DatabaseCopy.clear(database);
+            database.clearJournal();
         }
         copy(address, group, -1);
         return new MemberFiles.MemberIdentity(position().state().group(), admit.id(), 1);
     }
 
     private long needed(String address, String group) throws IOException, SQLException {
-        if (System.nanoTime() - estimateExpires >= 0) {
+        if (clock.nanoTime() - estimateExpires >= 0) {
             members(address, group); // a member that is away must not count as one that cannot tell
             long bytes;
             try {
@@ -153,7 +152,7 @@ final class CopyClient implements AutoCloseable {
                         .bytes();
             } catch (IOException olderVersion) {
                 PROGRESS.info("{} does not tell the size of its journal: {}", address, Failures.text(olderVersion));
-                bytes = JournalSize.needed(database);
+                bytes = database.neededBytes();
             }
             needs(bytes + JournalSize.SPARE_BYTES);
         }
@@ -162,7 +161,7 @@ final class CopyClient implements AutoCloseable {
 
     private void needs(long bytes) {
         needed = bytes;
-        estimateExpires = System.nanoTime() + ESTIMATE_NANOS;
+        estimateExpires = clock.nanoTime() + ESTIMATE_NANOS;
     }
 
     private IOException noRoom(long room) {
@@ -171,7 +170,7 @@ final class CopyClient implements AutoCloseable {
     }
 
     private LogPosition position() throws SQLException {
-        return LogPosition.read(database).orElseThrow();
+        return database.position().orElseThrow();
     }
 
     private MemberFiles.MemberIdentity persist(Attempt attempt) throws SQLException, InterruptedIOException {
@@ -183,20 +182,20 @@ final class CopyClient implements AutoCloseable {
             } catch (IOException e) {
                 FAILURES.warn("get the journal from", address, e);
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            clock.park(PAUSE_NANOS);
         }
         throw new InterruptedIOException("interrupted while it waited for the journal");
     }
 
     private byte[] copy(String address, String group, long least) throws IOException, SQLException {
-        CopyService.Wanted wanted = new CopyService.Wanted(Migrations.stored(database.pool()), least);
+        CopyService.Wanted wanted = new CopyService.Wanted(database.schema(), least);
         CopyService.Opened opened = ask(address, group, CopyService.OPEN, wanted);
         CopyService.Opened copy = new CopyService.Opened(opened.copy(), new byte[0]);
         try (StartProgress progress = StartProgress.of("copying the journal from " + address)) {
             assert progress != null;
-            long before = JournalSize.free(disk);
-            DatabaseCopy.store(database, () -> {
-                if (JournalSize.free(disk) < JournalSize.SPARE_BYTES / 2) {
+            long before = database.freeBytes();
+            database.replace(() -> {
+                if (database.freeBytes() < JournalSize.SPARE_BYTES / 2) {
                     needs(Math.max(needed, before + before / 4)); // the estimate was too low
                     throw noRoom(before);
                 }
@@ -208,10 +207,9 @@ final class CopyClient implements AutoCloseable {
 
     private <Q, A> A ask(String address, String group, Topic<Q, A> topic, Q question) throws IOException {
         try {
-            return Topic.decode(
-                    channels.ask(address, group, topic.request("", question), TIMEOUT)
-                            .join(),
-                    topic.answer());
+            CompletableFuture<byte[]> answer = channels.ask(address, group, topic.request("", question), TIMEOUT);
+            clock.join(answer);
+            return Topic.decode(answer.join(), topic.answer());
         } catch (CompletionException e) {
             throw new IOException(Failures.text(e), e);
         }

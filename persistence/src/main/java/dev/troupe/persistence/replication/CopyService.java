@@ -1,17 +1,11 @@
 package dev.troupe.persistence.replication;
 
 import dev.troupe.api.Failures;
-import dev.troupe.persistence.database.Database;
-import dev.troupe.persistence.database.JournalSize;
-import dev.troupe.persistence.database.Migrations;
-import dev.troupe.persistence.replication.state.DatabaseCopy;
 import dev.troupe.persistence.replication.state.LogPosition;
+import dev.troupe.persistence.replication.state.MemberDatabase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -29,14 +23,17 @@ final class CopyService implements AutoCloseable {
     /** A copy whose receiver has gone would keep the database from deleting old rows. */
     private static final long IDLE_SECONDS = 60;
 
+    /** When all places are taken. Each receiver that has crashed leaves a copy behind. */
+    private static final long CROWDED_IDLE_SECONDS = 10;
+
     private static final int MOST_COPIES = 4;
 
     private final String self;
     private final Supplier<LogPosition> position;
-    private final MemberFiles files;
-    private final Database database;
-    private final Map<String, DatabaseCopy> copies = new ConcurrentHashMap<>();
-    private final Set<String> used = ConcurrentHashMap.newKeySet();
+    private final MemberMachine machine;
+    private final MemberDatabase database;
+    private final Map<String, MemberDatabase.Copy> copies = new ConcurrentHashMap<>();
+    private final Map<String, Long> usedAt = new ConcurrentHashMap<>();
 
     /**
      * What the receiver needs.
@@ -52,27 +49,26 @@ final class CopyService implements AutoCloseable {
     /** @param roles the last committed ones, as Ratis stores them */
     record Opened(String copy, byte[] roles) {}
 
-    CopyService(
-            String self,
-            MemberQuestions questions,
-            Supplier<LogPosition> position,
-            MemberFiles files,
-            Database database) {
-        this.self = self;
-        this.position = position;
-        this.files = files;
-        this.database = database;
-        questions.answerSlowly(SIZE, _ -> new Size(JournalSize.needed(database)));
+    CopyService(LocalMember member) {
+        this.self = member.id();
+        this.position = member.applier()::position;
+        this.machine = member.machine();
+        this.database = machine.database();
+        MemberQuestions questions = member.questions();
+        questions.answerSlowly(SIZE, _ -> new Size(database.neededBytes()));
         questions.answerSlowly(OPEN, this::open);
         questions.answerSlowly(PAGE, this::page);
     }
 
     /** Needs no majority, because the receiver may be the member that is missing for one. */
     private Opened open(Wanted wanted) throws IOException, SQLException {
-        int own = Migrations.stored(database.pool());
+        int own = database.schema();
         if (wanted.schema() != own) {
             throw new IllegalStateException(self + " has the schema " + own + ", not " + wanted.schema()
                     + ": install the same version of Troupe on both machines");
+        }
+        if (copies.size() >= MOST_COPIES) {
+            endIdle(CROWDED_IDLE_SECONDS);
         }
         if (copies.size() >= MOST_COPIES) {
             throw new IllegalStateException(self + " is sending " + MOST_COPIES + " copies already");
@@ -80,18 +76,19 @@ final class CopyService implements AutoCloseable {
         if (position.get().index() < wanted.index()) {
             throw new IllegalStateException(self + " is too far behind itself");
         }
-        String id = UUID.randomUUID().toString();
-        copies.put(id, new DatabaseCopy(database));
+        String id = machine.ids().get().toString();
+        copies.put(id, database.openCopy());
+        usedAt.put(id, machine.clock().nanoTime());
         endWhenIdle(id);
-        return new Opened(id, files.log(position.get().state()).roles());
+        return new Opened(id, machine.files().log(position.get().state()).roles());
     }
 
     private byte[] page(Opened opened) throws SQLException {
-        DatabaseCopy copy = copies.get(opened.copy());
+        MemberDatabase.Copy copy = copies.get(opened.copy());
         if (copy == null) {
-            throw new IllegalStateException("the copy has ended after a pause of " + IDLE_SECONDS + " s");
+            throw new IllegalStateException("the copy has ended because its receiver has paused for too long");
         }
-        used.add(opened.copy());
+        usedAt.replace(opened.copy(), machine.clock().nanoTime());
         byte[] page = copy.next();
         if (copy.isComplete()) {
             end(opened.copy());
@@ -100,17 +97,25 @@ final class CopyService implements AutoCloseable {
     }
 
     private void endWhenIdle(String id) {
-        CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS).execute(() -> {
-            if (used.remove(id)) {
+        machine.clock().after(TimeUnit.SECONDS.toMillis(IDLE_SECONDS)).execute(() -> {
+            endIdle(IDLE_SECONDS);
+            if (copies.containsKey(id)) {
                 endWhenIdle(id);
-            } else {
+            }
+        });
+    }
+
+    private void endIdle(long seconds) {
+        usedAt.forEach((id, at) -> {
+            if (machine.clock().nanoTime() - at >= TimeUnit.SECONDS.toNanos(seconds)) {
                 end(id);
             }
         });
     }
 
     private void end(String id) {
-        DatabaseCopy copy = copies.remove(id);
+        usedAt.remove(id);
+        MemberDatabase.Copy copy = copies.remove(id);
         try {
             if (copy != null) {
                 copy.close();

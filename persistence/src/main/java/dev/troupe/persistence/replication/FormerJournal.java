@@ -24,7 +24,7 @@ public final class FormerJournal {
     public static List<Path> setAside(Path database, ReplicationSettings settings, List<String> members, Instant now)
             throws IOException {
         EmbeddedPostgres.stopRunning(database);
-        new MemberFiles(settings).others(members);
+        new LogDirectory(settings).others(members);
         List<Path> kept = new ArrayList<>();
         for (Path folder : List.of(database.resolve("data"), settings.directory())) {
             if (Files.exists(folder)) {

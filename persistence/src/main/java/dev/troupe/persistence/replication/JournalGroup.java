@@ -7,7 +7,6 @@ import dev.troupe.persistence.history.Replicas;
 import dev.troupe.persistence.journal.BatchStore;
 import dev.troupe.persistence.replication.plan.RolePlan;
 import dev.troupe.persistence.replication.plan.Roles;
-import dev.troupe.persistence.replication.raft.RaftOptions;
 import dev.troupe.persistence.replication.state.AppliedEntry;
 import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogCommand;
@@ -34,34 +33,28 @@ public final class JournalGroup implements Replicas {
     private final MemberUpkeep upkeep;
     private final ReplicatedStore store;
     private final ReadBarrier barrier;
-    private final Runnable endCopies;
+    private final CopyService copies;
     private final MemberComparison comparison;
 
     /** Starts this node's member. Its database must be at a position of the group's log. */
-    JournalGroup(ReplicationSettings settings, MemberFiles.MemberIdentity identity, JournalParts parts)
+    JournalGroup(MemberMachine machine, MemberFiles.MemberIdentity identity, MemberHost host)
             throws IOException, SQLException {
-        this(settings, identity, new NodeHost(new RaftOptions(settings), new MemberFiles(settings), parts));
-    }
-
-    /** Starts a member on any host. */
-    public JournalGroup(ReplicationSettings settings, MemberFiles.MemberIdentity identity, MemberHost host)
-            throws IOException, SQLException {
-        this.member = new LocalMember(settings, identity, host);
+        this.member = new LocalMember(machine, identity, host);
         try {
             member.raft().start();
             // Only a member that answers gets a role, so it cannot vote before this file exists.
-            host.started(identity);
+            machine.files().write(identity);
         } catch (IOException | RuntimeException e) {
             member.close();
             throw new IOException(
-                    "cannot start the replicated log at " + settings.address() + ": " + Failures.text(e), e);
+                    "cannot start the replicated log at " + machine.settings().address() + ": " + Failures.text(e), e);
         }
         this.barrier = new ReadBarrier(member);
         this.standings = new MemberStandings(member);
         this.upkeep = new MemberUpkeep(member, standings);
         this.store = new ReplicatedStore(member, upkeep::isLeaderless);
         questions().answerSlowly(MemberAdmission.ADMIT, admit -> MemberAdmission.admit(member, this, admit));
-        this.endCopies = host.serveCopies(self(), questions(), member.applier()::position);
+        this.copies = new CopyService(member);
         this.comparison = new MemberComparison(member, this);
         MemberMetrics.started(standings);
         host.compact(state().compacted());
@@ -79,6 +72,11 @@ public final class JournalGroup implements Replicas {
 
     public Roles roles() {
         return member.raft().roles();
+    }
+
+    /** The index of the entry that names the {@link #roles}. */
+    public long rolesIndex() {
+        return member.raft().rolesIndex();
     }
 
     public MemberQuestions questions() {
@@ -205,7 +203,7 @@ public final class JournalGroup implements Replicas {
         }
         MemberMetrics.closed(standings);
         upkeep.close();
-        endCopies.run();
+        copies.close();
         member.close();
     }
 }

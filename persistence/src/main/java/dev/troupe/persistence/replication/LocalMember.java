@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class LocalMember implements LogListener {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
 
-    private final ReplicationSettings settings;
+    private final MemberMachine machine;
     private final MemberFiles.MemberIdentity identity;
     private final MemberHost host;
     private final Applier applier;
@@ -39,18 +39,19 @@ final class LocalMember implements LogListener {
     private final AppliedIndex applied;
     private final EntryEffects effects;
     private volatile boolean closing;
+    private volatile boolean superseded;
 
-    LocalMember(ReplicationSettings settings, MemberFiles.MemberIdentity identity, MemberHost host)
+    LocalMember(MemberMachine machine, MemberFiles.MemberIdentity identity, MemberHost host)
             throws IOException, SQLException {
-        this.settings = settings;
+        this.machine = machine;
         this.identity = identity;
         this.host = host;
-        this.applier = new Applier(host.openStore());
+        this.applier = new Applier(machine.database().openStore());
         this.applied = new AppliedIndex(applier.position().index());
         this.effects = new EntryEffects(host, state());
-        this.channels = host.openLinks(this::isBack);
+        this.channels = machine.links().open(this::isBack);
         this.questions = new MemberQuestions(identity.id(), identity.group(), channels, this::address, clock());
-        this.proposer = new Proposer(identity, this::append, settings.scale(), clock());
+        this.proposer = new Proposer(identity, this::append, settings().scale(), clock());
         this.raft = host.openLog(identity.id(), state(), this);
     }
 
@@ -59,7 +60,11 @@ final class LocalMember implements LogListener {
     }
 
     ReplicationSettings settings() {
-        return settings;
+        return machine.settings();
+    }
+
+    MemberMachine machine() {
+        return machine;
     }
 
     MemberHost host() {
@@ -67,7 +72,7 @@ final class LocalMember implements LogListener {
     }
 
     MemberClock clock() {
-        return host.clock();
+        return machine.clock();
     }
 
     Applier applier() {
@@ -150,12 +155,23 @@ final class LocalMember implements LogListener {
         }
     }
 
+    /** See {@link GroupState#supersedes}. */
+    boolean isSuperseded() {
+        return superseded || supersededIn(state());
+    }
+
+    private boolean supersededIn(GroupState state) {
+        return state.supersedes(id(), settings().name(), settings().address());
+    }
+
     /** Ends this node if the group has decided so. */
     void obey(GroupState state) {
         GroupMember self =
                 state.member(id()).filter(member -> !member.removed()).orElse(null);
-        if (self == null) {
-            host.stop(Replication.removed(settings));
+        if (supersededIn(state)) {
+            superseded = true;
+        } else if (self == null) {
+            host.stop(Replication.removed(settings()));
         } else if (self.down() && self.incarnation() == identity.incarnation()) {
             host.restart("the other control nodes could not reach it, and have taken over its objects");
         }
@@ -181,11 +197,16 @@ final class LocalMember implements LogListener {
 
     @Override
     public void fellBehind(long first) {
+        restartWithCopy(first, "the leader has purged entries that it lacks");
+    }
+
+    /** @param first the entry that the copy must have */
+    void restartWithCopy(long first, String why) {
         try {
-            host.fellBehind(first);
-            host.restart("the leader has purged entries that it lacks, so it must copy another member's database");
+            machine.files().fellBehind(first);
+            host.restart(why + ", so it must copy another member's database");
         } catch (IOException e) {
-            failed("cannot record that the log is too far behind", e);
+            failed("cannot record that " + why, e);
         }
     }
 

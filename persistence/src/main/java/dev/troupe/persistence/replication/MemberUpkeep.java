@@ -118,14 +118,28 @@ final class MemberUpkeep implements AutoCloseable {
         boolean due = ticks++ % TICKS_BETWEEN_QUESTIONS == 0;
         if (asking.isDone() && (due || !RolePlan.isSettled(raft.roles(), member.wanted()))) {
             asking = standings.refresh();
-            member.host()
+            member.machine()
+                    .files()
                     .others(member.state().wanted().stream()
                             .filter(other -> !other.id().equals(member.id()))
                             .map(GroupMember::address)
                             .toList());
         }
+        if (member.isSuperseded()) {
+            giveUpRole();
+        }
         if (changing.isDone() && raft.leads()) {
             changeRoles();
+        }
+    }
+
+    /** The others may need its vote to take its role away. Then its next start joins again. */
+    private void giveUpRole() {
+        standings.serving(false);
+        if (standings.isDismissed()) {
+            member.restartWithCopy(0, "an earlier request of this node to join has replaced its member");
+        } else if (changing.isDone()) {
+            changing = handOver("it is replaced");
         }
     }
 
@@ -182,7 +196,7 @@ final class MemberUpkeep implements AutoCloseable {
 
     /** {@code troupe upgrade finish} writes to the database of one member. */
     private void spreadFinishedUpgrade() throws SQLException {
-        int finished = member.host().finishedSchema();
+        int finished = member.machine().database().finishedSchema();
         if (finished > member.state().finished() && !isLeaderless()) {
             member.proposer().propose(new LogCommand.FinishUpgrade(finished));
         }

@@ -1,15 +1,13 @@
 package dev.troupe.persistence.replication;
 
 import dev.troupe.api.Failures;
-import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.Migrations;
-import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.StartProgress;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogPosition;
+import dev.troupe.persistence.replication.state.MemberDatabase;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -40,28 +38,28 @@ public final class Replication {
     private static final Duration LONGEST_REMOVAL = Duration.ofSeconds(10);
 
     private final ReplicationSettings settings;
-    private final Database database;
+    private final MemberMachine machine;
+    private final MemberDatabase database;
     private final MemberFiles files;
     private final MemberFiles.@Nullable MemberIdentity atStart;
     private volatile @Nullable JournalGroup group;
 
     /** Brings the database to the state from which the node starts; blocks while it waits for a copy. */
-    public Replication(ReplicationSettings settings, Database database) throws IOException, SQLException {
-        this.settings = settings;
-        this.database = database;
-        this.files = new MemberFiles(settings);
-        LogPosition position = LogPosition.read(database).orElse(null);
+    public Replication(MemberMachine machine) throws IOException, SQLException {
+        this.machine = machine;
+        this.settings = machine.settings();
+        this.database = machine.database();
+        this.files = machine.files();
+        LogPosition position = database.position().orElse(null);
         this.atStart = position == null ? withoutPosition() : at(position);
     }
 
     private MemberFiles.@Nullable MemberIdentity withoutPosition() throws IOException, SQLException {
         List<String> others = others(Stream.empty());
-        try (Connection connection = database.pooled()) {
-            if (others.isEmpty() || JournalReader.head(connection) > 0) {
-                files.delete();
-                files.others(List.of());
-                return null;
-            }
+        if (others.isEmpty() || database.head() > 0) {
+            files.delete();
+            files.others(List.of());
+            return null;
         }
         return join(others);
     }
@@ -91,7 +89,7 @@ public final class Replication {
             return moved(state, others);
         }
         if (behind.isPresent()) {
-            try (CopyClient copying = new CopyClient(settings, database, others)) {
+            try (CopyClient copying = new CopyClient(machine, others)) {
                 return copying.catchUp(state, last, behind.getAsLong());
             }
         }
@@ -114,7 +112,7 @@ public final class Replication {
                                 + " until then. Start them. If they can be no majority, stop all control nodes and use troupe"
                                 + " recover",
                         found);
-        try (CopyClient copying = new CopyClient(settings, database, others)) {
+        try (CopyClient copying = new CopyClient(machine, others)) {
             return copying.rejoin(state);
         }
     }
@@ -127,7 +125,7 @@ public final class Replication {
     private MemberFiles.@Nullable MemberIdentity moved(GroupState state, List<String> others)
             throws IOException, SQLException {
         if (state.wanted().stream().allMatch(this::isSelf)) {
-            new SurvivorRecovery(settings, database).completeOnlyMember();
+            new LogRemainder(machine).completeOnlyMember();
             writeDirectly();
             return null;
         }
@@ -142,7 +140,7 @@ public final class Replication {
     private MemberFiles.@Nullable MemberIdentity withoutLog(GroupState state, List<String> others)
             throws IOException, SQLException {
         if (state.wanted().stream().allMatch(this::isSelf)) {
-            new SurvivorRecovery(settings, database).completeOnlyMember();
+            new LogRemainder(machine).completeOnlyMember();
             writeDirectly();
             return null;
         }
@@ -150,7 +148,7 @@ public final class Replication {
     }
 
     private MemberFiles.MemberIdentity join(List<String> others) throws IOException, SQLException {
-        try (CopyClient copying = new CopyClient(settings, database, others)) {
+        try (CopyClient copying = new CopyClient(machine, others)) {
             return copying.join();
         }
     }
@@ -164,9 +162,7 @@ public final class Replication {
     }
 
     private void writeDirectly() throws IOException, SQLException {
-        try (Connection connection = database.pooled()) {
-            LogPosition.clear(connection);
-        }
+        database.clearPosition();
         files.delete();
     }
 
@@ -178,7 +174,8 @@ public final class Replication {
 
     /** Whether a node without a database would copy that of another member. */
     public static boolean knowsOthers(ReplicationSettings settings) throws IOException {
-        return !settings.join().isEmpty() || !new MemberFiles(settings).others().isEmpty();
+        return !settings.join().isEmpty()
+                || !new LogDirectory(settings).others().isEmpty();
     }
 
     /** Whether the node starts as a member. */
@@ -191,15 +188,22 @@ public final class Replication {
         return Optional.ofNullable(group);
     }
 
+    /** The host of a member in a real node. */
+    public MemberHost host(JournalParts parts) {
+        return new NodeHost(settings, parts);
+    }
+
     /** Starts the member of a node that {@link #startsAsMember}, after it has loaded its objects. */
-    public JournalGroup resume(JournalParts parts) throws IOException, SQLException {
+    public JournalGroup resume(MemberHost host) throws IOException, SQLException {
         MemberFiles.MemberIdentity identity = Objects.requireNonNull(atStart);
-        boolean removed = LogPosition.read(database).orElseThrow().state().wanted().stream()
-                .noneMatch(member -> member.id().equals(identity.id()));
+        GroupState state = database.position().orElseThrow().state();
+        boolean removed =
+                state.wanted().stream().noneMatch(member -> member.id().equals(identity.id()))
+                        && !state.supersedes(identity.id(), settings.name(), settings.address());
         if (removed) {
-            parts.exit().stopsAlready();
+            host.stopsAlready();
         }
-        JournalGroup resumed = new JournalGroup(settings, identity, parts);
+        JournalGroup resumed = new JournalGroup(machine, identity, host);
         if (removed) {
             resumed.close(() -> false);
             throw new IOException(removed(settings));
@@ -214,25 +218,23 @@ public final class Replication {
      *
      * @param uid of this node's actor system
      */
-    public JournalGroup found(JournalParts parts, long uid) throws IOException, SQLException {
+    public JournalGroup found(MemberHost host, long uid) throws IOException, SQLException {
         files.reset();
-        String id = MemberFiles.MemberIdentity.newId(settings.name());
-        GroupState state;
-        try (Connection connection = database.pooled()) {
-            GroupMember founder = GroupMember.admitted(id, settings.name(), settings.address());
-            state = GroupState.founded(founder, 1, uid, JournalReader.head(connection), Migrations.REPLICATED);
-        }
+        String id = machine.newMemberId();
+        GroupMember founder = GroupMember.admitted(id, settings.name(), settings.address());
+        GroupState state =
+                GroupState.founded(machine.ids().get(), founder, 1, uid, database.head(), Migrations.REPLICATED);
         try {
-            new LogPosition(0, -1, state).begin(database);
+            database.beginAt(new LogPosition(0, -1, state));
             JournalGroup founded =
-                    new JournalGroup(settings, new MemberFiles.MemberIdentity(state.group(), id, 1), parts);
+                    new JournalGroup(machine, new MemberFiles.MemberIdentity(state.group(), id, 1), host);
             group = founded;
             return founded;
         } catch (IOException | SQLException | RuntimeException e) {
             try {
                 writeDirectly();
             } catch (IOException | SQLException again) {
-                parts.exit().restart("cannot undo the start of the replicated log: " + Failures.text(again));
+                host.restart("cannot undo the start of the replicated log: " + Failures.text(again));
             }
             throw e;
         }
@@ -242,8 +244,8 @@ public final class Replication {
     public void close() throws IOException, SQLException {
         JournalGroup running = group;
         if (running != null) {
-            long end = System.nanoTime() + LONGEST_REMOVAL.toNanos();
-            running.close(() -> System.nanoTime() - end > 0);
+            long end = machine.clock().nanoTime() + LONGEST_REMOVAL.toNanos();
+            running.close(() -> machine.clock().nanoTime() - end > 0);
         }
     }
 }

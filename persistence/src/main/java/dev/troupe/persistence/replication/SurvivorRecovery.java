@@ -6,16 +6,15 @@ import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.history.Restoration;
-import dev.troupe.persistence.journal.Continuity;
 import dev.troupe.persistence.journal.Snapshot;
-import dev.troupe.persistence.replication.raft.LogFiles;
 import dev.troupe.persistence.replication.raft.MemberChannels;
 import dev.troupe.persistence.replication.raft.RaftOptions;
-import dev.troupe.persistence.replication.state.Applier;
+import dev.troupe.persistence.replication.raft.StoredLog;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogEntry;
 import dev.troupe.persistence.replication.state.LogPosition;
+import dev.troupe.protocol.feed.Era;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +26,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -41,6 +39,7 @@ public final class SurvivorRecovery {
     private final Database database;
     private final MemberFiles files;
     private final LogPosition position;
+    private final LogRemainder remainder;
 
     /**
      * What a survivor has.
@@ -66,11 +65,12 @@ public final class SurvivorRecovery {
     public SurvivorRecovery(ReplicationSettings settings, Database database) throws IOException, SQLException {
         this.settings = settings;
         this.database = database;
-        this.files = new MemberFiles(settings);
+        this.files = new LogDirectory(settings);
         this.position = LogPosition.read(database)
                 .orElseThrow(() -> new IOException("the journal of " + settings.name()
                         + " is not replicated, so there is nothing to recover. If its data are lost, use another control"
                         + " node, or troupe restore"));
+        this.remainder = new LogRemainder(MemberMachine.of(settings, database));
     }
 
     /**
@@ -101,7 +101,7 @@ public final class SurvivorRecovery {
     /** A member that has lost its data disk knows only the addresses of the others. */
     private static List<String> answeringAddresses(ReplicationSettings settings) throws IOException {
         List<String> answering = new ArrayList<>();
-        for (String address : new MemberFiles(settings).others()) {
+        for (String address : new LogDirectory(settings).others()) {
             try (MemberChannels channels = new MemberChannels(new RaftOptions(settings), _ -> {})) {
                 channels.groupAt(address);
                 answering.add(address);
@@ -116,7 +116,7 @@ public final class SurvivorRecovery {
     /** Changes nothing. */
     public Survivor inspect() throws IOException {
         long[] last = {position.term(), position.index()};
-        readLog(entry -> {
+        remainder.read(entry -> {
             last[0] = entry.term();
             last[1] = entry.index();
         });
@@ -144,7 +144,7 @@ public final class SurvivorRecovery {
     public LastWrite lastWrite() throws IOException, SQLException {
         long head = position.state().head();
         LastWrite[] last = {new LastWrite(head, writtenAt(head))};
-        readLog(entry -> {
+        remainder.read(entry -> {
             if (entry.command().length > 0 && decode(entry).command() instanceof LogCommand.Append(var jobs)) {
                 jobs.stream()
                         .flatMap(List::stream)
@@ -155,7 +155,7 @@ public final class SurvivorRecovery {
         return last[0];
     }
 
-    private static LogEntry decode(LogFiles.Stored entry) {
+    private static LogEntry decode(StoredLog.Stored entry) {
         try {
             return LogEntry.decode(new ByteArrayInputStream(entry.command()));
         } catch (IOException e) {
@@ -180,60 +180,13 @@ public final class SurvivorRecovery {
                                 + " its database without a gap count, so acknowledged writes may be missing.");
     }
 
-    /** The entries that continue the database. */
-    private void readLog(Consumer<LogFiles.Stored> each) throws IOException {
-        long[] next = {position.index() + 1};
-        files.log(position.state()).read(entry -> {
-            if (entry.index() == next[0] && entry.term() >= position.term()) {
-                next[0]++;
-                each.accept(entry);
-            }
-        });
-    }
-
     /** @param copies a new directory, which gets a backup of the journal as it was, and the log */
     public Recovered run(Path copies) throws IOException, SQLException {
         DurableFiles.createDirectories(copies);
         Files.setPosixFilePermissions(copies, PosixFilePermissions.fromString("rwx------"));
         Restoration.backUp(database, copies.resolve("journal.backup"));
-        files.beginRecovery();
-        long revision = applyLog();
-        Instant lastWrite = writtenAt(revision);
-        long era = revision / Continuity.ERA;
-        Restoration.endEra(database, era);
-        if (Files.exists(settings.directory())) {
-            DurableFiles.rename(settings.directory(), copies.resolve("raft"));
-        }
-        files.others(List.of());
-        return new Recovered(revision, lastWrite, (era + 1) * Continuity.ERA);
-    }
-
-    /** Applies what the database of a group's only member lacks after a crash. No write is lost, so the era goes on. */
-    void completeOnlyMember() throws IOException, SQLException {
-        files.beginRecovery();
-        applyLog();
-        if (LogPosition.read(database).orElseThrow().state().wanted().size() > 1) {
-            throw new IOException("another control node joined just before this one stopped: run troupe recover");
-        }
-    }
-
-    private long applyLog() throws IOException, SQLException {
-        try (Applier applier = new Applier(database)) {
-            readLog(entry -> {
-                try {
-                    if (entry.command().length > 0) {
-                        applier.apply(
-                                entry.term(),
-                                entry.index(),
-                                LogEntry.decode(new ByteArrayInputStream(entry.command())));
-                    }
-                } catch (IOException | SQLException e) {
-                    throw new IllegalStateException(
-                            "cannot apply the log's entry " + entry.index() + ": " + Failures.text(e), e);
-                }
-            });
-            return applier.position().state().head();
-        }
+        long revision = remainder.recover(copies.resolve("raft"));
+        return new Recovered(revision, writtenAt(revision), Era.start(revision) + Era.SIZE);
     }
 
     private Instant writtenAt(long revision) throws SQLException {

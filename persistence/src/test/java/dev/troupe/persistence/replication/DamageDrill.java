@@ -74,7 +74,7 @@ final class DamageDrill {
     private void aCopyMayEndJustBeforeTheLeadersLog() throws IOException, SQLException {
         String id = stopAfter("copied");
         members.group("a").catchUp();
-        new MemberFiles(settings)
+        new LogDirectory(settings)
                 .fellBehind(LogPosition.read(members.node("a").persistence().database())
                                 .orElseThrow()
                                 .index()
@@ -110,7 +110,7 @@ final class DamageDrill {
             members.node("c").put(KEY, i + Base64.getEncoder().encodeToString(noise));
         }
         String id = stopAfter("full");
-        new MemberFiles(settings).fellBehind(0);
+        new LogDirectory(settings).fellBehind(0);
         Path disk = members.giveOwnDisk("c");
         long taken = Files.getFileStore(disk).getTotalSpace() - JournalSize.free(disk);
         long needed = JournalSize.needed(members.node("a").persistence().database());

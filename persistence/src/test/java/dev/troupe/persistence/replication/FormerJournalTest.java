@@ -27,7 +27,7 @@ class FormerJournalTest {
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             socket.bind(UnixDomainSocketAddress.of(data.resolve("socket")));
         }
-        MemberFiles files = new MemberFiles(settings);
+        MemberFiles files = new LogDirectory(settings);
         files.reset();
         files.others(List.of("former:1"));
 

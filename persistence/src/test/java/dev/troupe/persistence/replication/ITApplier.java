@@ -16,6 +16,7 @@ import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogEntry;
 import dev.troupe.persistence.replication.state.LogPosition;
 import dev.troupe.persistence.replication.state.LogRow;
+import dev.troupe.persistence.replication.state.PostgresStore;
 import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.protocol.journal.ChangeType;
@@ -84,6 +85,21 @@ class ITApplier {
         assertThat(expected).contains(Optional.empty(), Optional.of(Set.of()), Optional.of(Set.of(0)));
     }
 
+    @Test
+    void anAdmissionIsOnDiskAtOnce() throws Exception {
+        DatabaseAddress address = TestDatabase.create();
+        try (Database database = new Database(() -> address, Duration.ofSeconds(20), 1)) {
+            database.migrate(Duration.ofSeconds(60));
+            new LogPosition(0, -1, new GroupState("group", 1, 0, 0, 0, 0, List.of(GroupMember.admitted("a", "a", "a"))))
+                    .begin(database);
+            try (Applier applier = new Applier(new PostgresStore(database))) {
+                applier.apply(1, 0, new LogEntry("a", 1, 1, new LogCommand.Admit("b", "b", "b")));
+
+                assertThat(applier.flushed().state().member("b")).isPresent();
+            }
+        }
+    }
+
     /** The trigger decides a batch without refusals, and {@link Applier} all others. One member removes forgotten rows at once. */
     @Test
     void forgottenNamesGiveTheSameResultsWithAndWithoutTheirRows() throws Exception {
@@ -96,8 +112,8 @@ class ITApplier {
                 database.migrate(Duration.ofSeconds(60));
                 new LogPosition(0, -1, new GroupState("group", 1, 0, 0, 0, 0, members)).begin(database);
             }
-            try (Applier one = new Applier(keeping);
-                    Applier other = new Applier(removing)) {
+            try (Applier one = new Applier(new PostgresStore(keeping));
+                    Applier other = new Applier(new PostgresStore(removing))) {
                 applyRandomLives(one, other, removing);
                 assertThat(one.position()).isEqualTo(other.position());
             }
@@ -174,7 +190,7 @@ class ITApplier {
     private List<Optional<Set<Integer>>> applyAll(Database database, List<LogEntry> log) throws Exception {
         Map<Integer, Optional<Set<Integer>>> results = new TreeMap<>();
         while (results.size() < log.size()) {
-            try (Applier applier = new Applier(database)) {
+            try (Applier applier = new Applier(new PostgresStore(database))) {
                 int end = Math.min(log.size(), results.size() + 1 + random.nextInt(40));
                 for (int index = (int) applier.position().index() + 1; index < end; index++) {
                     LogEntry entry = LogEntry.decode(

@@ -272,6 +272,15 @@ class ITMembers {
         members.start("f");
         members.awaitRoles(3, 1);
         assertThat(members.group("a").roles().listeners()).containsExactly(listener);
+
+        // The first request arrives once more.
+        members.group("a").decide(new LogCommand.Admit("f-admitted", "f", joining.address()));
+        members.awaitExit("f");
+        members.start("f");
+        members.awaitRoles(3, 1);
+        assertThat(members.group("a").roles().listeners())
+                .containsExactly(members.group("f").self())
+                .doesNotContain(listener);
         assertThat(members.value("f", map("joining"))).isEqualTo("a listener");
         assertThat(members.differences("f", 4)).isEmpty();
         members.remove("f");

@@ -74,7 +74,7 @@ final class SurvivorDrill {
 
         ReplicationSettings settings = members.settings(survivor);
         LogDamage.tear(LogDamage.openFile(settings.directory()));
-        new MemberFiles(settings).beginRecovery();
+        new LogDirectory(settings).beginRecovery();
         assertThatThrownBy(() -> members.start(survivor)).hasStackTraceContaining("run troupe recover again");
         Path copies = settings.directory().resolveSibling("copies");
         SurvivorRecovery.Recovered recovered =

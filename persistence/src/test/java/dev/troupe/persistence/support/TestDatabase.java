@@ -4,6 +4,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.database.EmbeddedSettings;
+import dev.troupe.testkit.ProgramCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,17 +61,7 @@ public final class TestDatabase {
 
     /** Settings for a test's own server. */
     public static EmbeddedSettings settings(Path directory) {
-        return new EmbeddedSettings(directory, binaries(), "nobody", 0, 24, 60, Duration.ofSeconds(60));
-    }
-
-    /**
-     * Kept between runs, so in a directory where no other user can replace the programs; the server's user must have
-     * access.
-     */
-    private static Path binaries() {
-        return "root".equals(System.getProperty("user.name"))
-                ? Path.of("/var/cache/troupe/postgresql")
-                : Path.of(System.getProperty("user.home"), ".cache", "troupe", "postgresql");
+        return new EmbeddedSettings(directory, ProgramCache.postgres(), "nobody", 0, 24, 60, Duration.ofSeconds(60));
     }
 
     /** A directory that the server's user can access. */

@@ -21,8 +21,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.LoggerFactory;
 
-/** The files of a log. Except for {@link #roles}, its Raft server must not run. */
-public final class LogFiles {
+/** The files in which Ratis keeps a log. */
+public final class LogFiles implements StoredLog {
     private static final String ROLES = "raft-meta.conf";
     private static final String VOTE = "raft-meta";
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
@@ -36,28 +36,17 @@ public final class LogFiles {
         this.folder = directory.resolve(group).resolve("current");
     }
 
-    /**
-     * An entry of the log.
-     *
-     * @param command empty for Raft's own entries
-     */
-    public record Stored(long term, long index, byte[] command) {}
-
     /** Whether the log exists, with the member's term and vote. */
     public boolean exist() {
         return Files.exists(folder.resolve(VOTE));
     }
 
-    /** Reads all intact entries in order, also those behind damage, and those that are not known to be committed. */
+    @Override
     public void read(Consumer<Stored> each) throws IOException {
         new LogScan(segments(), entry -> each.accept(stored(entry)));
     }
 
-    /**
-     * The damage to the entries, apart from a torn end. Changes nothing.
-     *
-     * @param applied the position of the database, which the log must continue; negative if a copy is going to replace it
-     */
+    @Override
     public Optional<String> damage(long applied) throws IOException {
         List<LogScan.Segment> segments = segments();
         return damage(segments, new LogScan(segments, _ -> {}), applied);
@@ -75,9 +64,7 @@ public final class LogFiles {
                         + first + " to " + (scan.next() - 1));
     }
 
-    /**
-     * Cuts a torn end off. If there is other {@link #damage}, also to the vote or the roles, it changes nothing and returns that.
-     */
+    @Override
     public Optional<String> repair(long applied) throws IOException {
         // Ratis' own lock. The log of a server that runs may look torn at any time.
         try (LockFile _ = LockFile.tryAcquire(folder.resolveSibling("in_use.lock"))
@@ -141,17 +128,12 @@ public final class LogFiles {
         return segments;
     }
 
-    /** The last committed roles, in Ratis' format. */
+    @Override
     public byte[] roles() throws IOException {
         return Files.readAllBytes(folder.resolve(ROLES));
     }
 
-    /**
-     * Fits the log to a copy of another member's database, as Raft does for a snapshot: unless the log contains the copy's
-     * position, its entries are either in the copy or were never committed. The term and the vote stay.
-     *
-     * @param roles of that member
-     */
+    @Override
     public void continueAfter(LogPosition copy, byte[] roles) throws IOException {
         boolean[] contained = {false};
         read(entry -> contained[0] |= entry.index() == copy.index() && entry.term() == copy.term());

@@ -143,7 +143,7 @@ public final class MemberChannels implements MemberLinks {
         return reply;
     }
 
-    /** The group of the member at an address. Blocks. */
+    @Override
     public String groupAt(String address) throws IOException {
         Channel channel = channel(address);
         try {

@@ -1,5 +1,6 @@
 package dev.troupe.persistence.replication.raft;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,6 +11,9 @@ public interface MemberLinks extends AutoCloseable {
 
     /** Sends a command to the leader; completes when it is committed. */
     CompletableFuture<?> append(String address, String group, byte[] entry, Duration timeout);
+
+    /** The group of the member at an address. Blocks. */
+    String groupAt(String address) throws IOException;
 
     @Override
     void close();

@@ -1,6 +1,5 @@
 package dev.troupe.persistence.replication.state;
 
-import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.journal.EntrySerializer;
 import dev.troupe.persistence.journal.NameEnd;
 import java.sql.SQLException;
@@ -22,12 +21,11 @@ public final class Applier implements AutoCloseable {
     private volatile LogPosition position;
     private volatile LogPosition flushed;
 
-    /** @throws SQLException if the database is no member's, or not at the position that it names */
-    public Applier(Database database) throws SQLException {
-        this(new PostgresStore(database));
-    }
-
-    /** As {@link #Applier(Database)}. It closes the store. */
+    /**
+     * Takes the store over, and closes it at its own end.
+     *
+     * @throws SQLException if the database is no member's, or not at the position that it names
+     */
     public Applier(MemberStore store) throws SQLException {
         this.store = store;
         try {
@@ -72,6 +70,10 @@ public final class Applier implements AutoCloseable {
         LogPosition reached = new LogPosition(term, index, after.orElse(received));
         store.change(entry.command(), reached);
         position = reached;
+        if (entry.command() instanceof LogCommand.Admit) {
+            // Otherwise a founder that loses its power and its log would take itself for the only member.
+            writeDurably();
+        }
         return Optional.of(new AppliedEntry(entry, after.isPresent(), Set.of(), next));
     }
 

@@ -19,7 +19,7 @@ import org.postgresql.copy.CopyOut;
  * The tables of a member at one position of the log, for a member that is new or too far behind. They are read in one snapshot,
  * in pages of PostgreSQL's binary format for COPY, which is the same for all its versions and processors.
  */
-public final class DatabaseCopy implements AutoCloseable {
+public final class DatabaseCopy implements MemberDatabase.Copy {
     /** In an order that keeps the foreign keys. */
     private static final List<String> TABLES = List.of(
             "event_journal",
@@ -36,15 +36,8 @@ public final class DatabaseCopy implements AutoCloseable {
     private static final int PAGE_BYTES = 1 << 20;
 
     private final Connection connection;
-    private final LogPosition position;
     private final Iterator<String> tables = TABLES.iterator();
     private @Nullable CopyOut table;
-
-    /** Provides the pages of {@link #next}. */
-    @FunctionalInterface
-    public interface Pages {
-        byte[] next() throws IOException;
-    }
 
     /** Begins to read. */
     public DatabaseCopy(Database database) throws SQLException {
@@ -53,19 +46,17 @@ public final class DatabaseCopy implements AutoCloseable {
             connection.setReadOnly(true);
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             connection.setAutoCommit(false);
-            this.position = LogPosition.read(connection)
-                    .orElseThrow(() -> new SQLException("the journal in this database is not replicated"));
+            if (LogPosition.read(connection).isEmpty()) {
+                throw new SQLException("the journal in this database is not replicated");
+            }
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
         }
     }
 
-    public LogPosition position() {
-        return position;
-    }
-
     /** The next part of the current table. An empty page ends a table. */
+    @Override
     public synchronized byte[] next() throws SQLException {
         CopyOut reading = table;
         if (reading == null) {
@@ -82,7 +73,7 @@ public final class DatabaseCopy implements AutoCloseable {
         return page.toByteArray();
     }
 
-    /** Whether all pages are read. */
+    @Override
     public synchronized boolean isComplete() {
         return table == null && !tables.hasNext();
     }
@@ -96,7 +87,7 @@ public final class DatabaseCopy implements AutoCloseable {
     }
 
     /** Replaces the tables of a database with the same schema, in one transaction that is on disk when this returns. */
-    public static void store(Database database, Pages pages) throws SQLException, IOException {
+    public static void store(Database database, MemberDatabase.Pages pages) throws SQLException, IOException {
         try (Connection connection = database.patient();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);

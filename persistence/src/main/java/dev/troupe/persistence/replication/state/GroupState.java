@@ -29,10 +29,11 @@ public record GroupState(
      *
      * @param uid of the founder's actor system, whose gossip cluster continues
      */
-    public static GroupState founded(GroupMember founder, long incarnation, long uid, long head, int schema) {
+    public static GroupState founded(
+            UUID group, GroupMember founder, long incarnation, long uid, long head, int schema) {
         GroupMember first =
                 new GroupMember(founder.id(), founder.name(), founder.address(), false, incarnation, 0, uid, false);
-        return new GroupState(UUID.randomUUID().toString(), 1, head, 0, 0, schema, List.of(first));
+        return new GroupState(group.toString(), 1, head, 0, 0, schema, List.of(first));
     }
 
     public Optional<GroupMember> member(String id) {
@@ -42,6 +43,15 @@ public record GroupState(
     /** The members that are not removed. */
     public List<GroupMember> wanted() {
         return members.stream().filter(member -> !member.removed()).toList();
+    }
+
+    /**
+     * Whether a member is replaced by one of its own node that has never started. A request to join does that if it reaches the
+     * log after the node has restarted and asked again.
+     */
+    public boolean supersedes(String id, String name, String address) {
+        return member(id).isEmpty()
+                && members.stream().anyMatch(other -> other.equals(GroupMember.admitted(other.id(), name, address)));
     }
 
     /** Whether this actor system may be a member of the gossip cluster. */

@@ -1,0 +1,42 @@
+package dev.troupe.persistence.replication;
+
+import dev.troupe.persistence.database.Database;
+import dev.troupe.persistence.replication.raft.MemberChannels;
+import dev.troupe.persistence.replication.raft.MemberLinks;
+import dev.troupe.persistence.replication.raft.RaftOptions;
+import dev.troupe.persistence.replication.state.MemberDatabase;
+import java.io.IOException;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** What a control node has also while its member does not run: time, chance, a disk and the network. */
+public record MemberMachine(
+        ReplicationSettings settings,
+        MemberClock clock,
+        Supplier<UUID> ids,
+        MemberFiles files,
+        MemberDatabase database,
+        Links links) {
+    @FunctionalInterface
+    public interface Links {
+        /** @param back receives an address that answers again; may block */
+        MemberLinks open(Consumer<String> back) throws IOException;
+    }
+
+    /** A real one. */
+    public static MemberMachine of(ReplicationSettings settings, Database database) {
+        return new MemberMachine(
+                settings,
+                MemberClock.SYSTEM,
+                UUID::randomUUID,
+                new LogDirectory(settings),
+                new NodeDatabase(database, settings.directory().resolveSibling("")),
+                back -> new MemberChannels(new RaftOptions(settings), back));
+    }
+
+    /** An id for a new member, which tells the node's name. */
+    String newMemberId() {
+        return settings.name() + '-' + ids.get().toString().substring(0, 8);
+    }
+}
