@@ -58,7 +58,7 @@ public final class EntityLease implements NodeLease {
 
     /** Lets this member vote. Its state must be up to date. */
     public void vote(JournalGroup group, TimeoutScale scale) {
-        new EntityLeaseVoter(group::state, scale, own::now, created).answer(group.questions());
+        new EntityLeaseVoter(group::state, scale, own::now, created).answer(group);
     }
 
     /** The actor that renews it. */
@@ -76,10 +76,10 @@ public final class EntityLease implements NodeLease {
     public void renew(JournalGroup group, long uid, TimeoutScale scale) {
         Duration duration = scale.millis(DURATION_MILLIS);
         long askedAt = own.now();
+        long rolesIndex = group.rolesIndex();
         Roles roles = group.roles();
-        Predicate<Map<String, EntityLeaseVoter.Vote>> granted =
-                votes -> roles.isMajority(EntityLeaseVoter.agreeing(votes));
-        EntityLeaseVoter.Renewal renewal = new EntityLeaseVoter.Renewal(uid, duration.toMillis());
+        Predicate<Map<String, EntityLeaseVoter.Vote>> granted = votes -> EntityLeaseVoter.grant(votes, roles);
+        EntityLeaseVoter.Renewal renewal = new EntityLeaseVoter.Renewal(uid, duration.toMillis(), rolesIndex);
         group.questions()
                 .askAll(roles.electorate(), EntityLeaseVoter.RENEW, renewal, duration, granted)
                 .thenAccept(votes -> {

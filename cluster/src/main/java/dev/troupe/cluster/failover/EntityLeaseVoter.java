@@ -1,8 +1,10 @@
 package dev.troupe.cluster.failover;
 
+import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.MemberQuestions;
 import dev.troupe.persistence.replication.TimeoutScale;
 import dev.troupe.persistence.replication.Topic;
+import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One member's votes on entity leases, and on whether a node is gone. A lease needs a majority of the journal's voters. So
@@ -40,13 +43,23 @@ final class EntityLeaseVoter {
     private long latestEnd;
     private long notBefore;
 
-    /** A request of the JVM with this actor system. The duration is the sender's, whose scale may be another. */
-    record Renewal(long uid, long millis) {}
+    /**
+     * A request of the JVM with this actor system.
+     *
+     * @param millis the sender's duration, whose scale may be another
+     * @param rolesIndex of the roles by which the sender counts the votes
+     */
+    record Renewal(long uid, long millis, long rolesIndex) {}
 
     /** The JVM with this actor system. */
     record Holder(long uid) {}
 
-    record Vote(boolean yes) {}
+    /** @param laterRoles those of a voter whose log has later ones than a {@link Renewal} names */
+    record Vote(boolean yes, @Nullable Roles laterRoles) {
+        Vote(boolean yes) {
+            this(yes, null);
+        }
+    }
 
     /** How long the last renewal that a voter has agreed to still lasts. */
     record Remainder(long millis) {}
@@ -65,8 +78,12 @@ final class EntityLeaseVoter {
         this.latestEnd = started + scale.nanos(EntityLease.DURATION_MILLIS);
     }
 
-    void answer(MemberQuestions questions) {
-        questions.answer(RENEW, this::renew);
+    void answer(JournalGroup group) {
+        MemberQuestions questions = group.questions();
+        questions.answer(
+                RENEW,
+                renewal -> new Vote(
+                        renew(renewal).yes(), group.rolesIndex() > renewal.rolesIndex() ? group.roles() : null));
         questions.answer(REVOKE, this::revoke);
         questions.answer(SILENT, this::isSilent);
     }
@@ -106,6 +123,15 @@ final class EntityLeaseVoter {
     private Renewed last(Holder holder) {
         return renewals.getOrDefault(
                 holder.uid(), new Renewed(started, started + scale.nanos(EntityLease.DURATION_MILLIS)));
+    }
+
+    /** A holder that has missed two changes of the voters could otherwise find a majority that no revocation reaches. */
+    static boolean grant(Map<String, Vote> votes, Roles roles) {
+        Set<String> agreeing = agreeing(votes);
+        return roles.isMajority(agreeing)
+                && votes.values().stream()
+                        .map(Vote::laterRoles)
+                        .allMatch(later -> later == null || later.isMajority(agreeing));
     }
 
     /** The voters that have said yes. */

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -50,6 +51,8 @@ public final class MemberDowning {
     private final Map<Long, Long> unavailableSince = new HashMap<>();
     private long lapsed;
     private long leasedSince;
+    private Set<String> voters = Set.of();
+    private long votersSince;
 
     public MemberDowning(Gossip gossip, JournalGroup group, NodeLease lease, TimeoutScale scale) {
         this.gossip = gossip;
@@ -78,6 +81,7 @@ public final class MemberDowning {
             lapsed = lease.lapsedNanos();
             leasedSince = now;
         }
+        noteVoters();
         work.values().removeIf(CompletableFuture::isDone);
         Set<Long> unavailable = new HashSet<>();
         for (Gossip.Peer member : gossip.others()) {
@@ -93,6 +97,22 @@ public final class MemberDowning {
             }
         }
         unavailableSince.keySet().retainAll(unavailable);
+    }
+
+    /** Returns since when they have been the same. */
+    private synchronized long noteVoters() {
+        Set<String> present = group.roles().electorate();
+        if (!present.equals(voters)) {
+            voters = present;
+            votersSince = group.clock().nanoTime();
+        }
+        return votersSince;
+    }
+
+    /** After two changes, a majority of the voters may know nothing of a renewal by the former ones. */
+    private long millisOfFormerRenewals() {
+        long end = noteVoters() + scale.nanos(EntityLease.DURATION_MILLIS + EntityLeaseVoter.MARGIN_MILLIS);
+        return Math.ceilDiv(end - group.clock().nanoTime(), TimeUnit.MILLISECONDS.toNanos(1));
     }
 
     /** A node that misses several members waits longer, so that it is downed first itself. */
@@ -152,8 +172,7 @@ public final class MemberDowning {
                     }
                     long left = answers.values().stream()
                             .mapToLong(EntityLeaseVoter.Remainder::millis)
-                            .max()
-                            .orElseThrow();
+                            .reduce(millisOfFormerRenewals(), Math::max);
                     return CompletableFuture.runAsync(
                             () -> gossip.down(member), group.clock().after(left));
                 });

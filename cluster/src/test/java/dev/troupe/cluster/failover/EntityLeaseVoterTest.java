@@ -2,10 +2,14 @@ package dev.troupe.cluster.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.api.Json;
 import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.GroupState;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +30,7 @@ class EntityLeaseVoterTest {
 
     private boolean renews(long uid, long at) {
         millis = at;
-        return voter.renew(new EntityLeaseVoter.Renewal(uid, 1500)).yes();
+        return voter.renew(new EntityLeaseVoter.Renewal(uid, 1500, 0)).yes();
     }
 
     @Test
@@ -65,5 +69,20 @@ class EntityLeaseVoterTest {
         assertThat(voter.isSilent(FIRST).yes()).isFalse();
         millis = 10_750;
         assertThat(voter.isSilent(FIRST).yes()).isTrue();
+    }
+
+    @Test
+    void aMajorityOfFormerVotersGrantsNothing() {
+        Roles three = new Roles(Set.of("a", "b", "c"), Set.of(), Set.of());
+        Roles five = new Roles(Set.of("a", "b", "c", "d", "e"), Set.of(), Set.of());
+        EntityLeaseVoter.Vote informed = new EntityLeaseVoter.Vote(true, five);
+        EntityLeaseVoter.Vote ofTheLastRelease = Json.as(Json.read("{\"yes\":true}"), EntityLeaseVoter.Vote.class);
+
+        assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", ofTheLastRelease), three))
+                .isTrue();
+        assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", informed), three))
+                .isFalse();
+        assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", informed, "c", informed), three))
+                .isTrue();
     }
 }
