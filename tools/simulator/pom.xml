@@ -16,5 +16,10 @@
       <groupId>dev.troupe</groupId>
       <artifactId>consistency-tests</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

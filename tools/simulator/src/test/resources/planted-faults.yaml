@@ -104,3 +104,66 @@
   right: "|| !plan.rollout()"
   wrong: ""
   breaks: "java.lang.IllegalStateException"
+
+- name: a late request to join stops the newer member
+  simulator: members
+  file: persistence/src/main/java/dev/troupe/persistence/replication/state/GroupState.java
+  right: "return member(id).isEmpty()"
+  wrong: "return false"
+  breaks: "progress"
+
+- name: a founder forgets that others have joined
+  simulator: members
+  file: persistence/src/main/java/dev/troupe/persistence/replication/state/Applier.java
+  right: "entry.command() instanceof LogCommand.Admit"
+  wrong: "false"
+  breaks: "no second cluster is founded"
+
+- name: a recovery ignores the log
+  simulator: members
+  file: persistence/src/main/java/dev/troupe/persistence/replication/LogRemainder.java
+  right: "long revision = applyLog();"
+  wrong: "long revision = database.head();"
+  breaks: "a recovery keeps what its log has"
+
+- name: a recovery stays in its era
+  simulator: members
+  file: persistence/src/main/java/dev/troupe/persistence/replication/LogRemainder.java
+  right: "database.endEra(revision / Era.SIZE);"
+  wrong: "database.clearPosition();"
+  breaks: "no revision is used twice"
+
+- name: a half-recovered member starts
+  simulator: members
+  file: persistence/src/main/java/dev/troupe/persistence/replication/Replication.java
+  right: "files.isRecovering()"
+  wrong: "false"
+  breaks: "a half-recovered member does not start"
+
+- name: shipped changes leave a gap
+  simulator: members
+  file: backup/src/main/java/dev/troupe/backup/ArchiveWriter.java
+  right: "new BackupFile(now(), after, newest)"
+  wrong: "new BackupFile(now(), after + 1, newest)"
+  breaks: "a restoration gets all that was shipped"
+
+- name: new voters revoke a lease of the former ones
+  simulator: members
+  file: cluster/src/main/java/dev/troupe/cluster/failover/MemberDowning.java
+  right: "reduce(millisOfFormerRenewals(),"
+  wrong: "reduce(0,"
+  breaks: "an object has one host with a lease"
+
+- name: a resourceVersion is not checked
+  simulator: cluster
+  file: lib/engine/src/main/java/dev/troupe/engine/Preconditions.java
+  right: "!resourceVersion.equals(Long.toString(current.revision()))"
+  wrong: "false"
+  breaks: "no update is lost"
+
+- name: a node port leaks after a lost answer
+  simulator: cluster
+  file: service-lb/src/main/java/dev/troupe/service/allocator/ServiceAllocationRepairer.java
+  right: "comparePorts(service(owner), GRACE, queue);"
+  wrong: ""
+  breaks: "the declared state is reached"

@@ -1,5 +1,8 @@
 package dev.troupe.simulator;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -34,6 +37,14 @@ public final class Run {
         this.seed = seed;
         this.skipped = skipped;
         this.trace = trace;
+    }
+
+    /** A directory for code that flushes files, which costs nothing in memory. The caller deletes it. */
+    public static Path newFolder() throws IOException {
+        Path memory = Path.of("/dev/shm");
+        return Files.isWritable(memory)
+                ? Files.createTempDirectory(memory, "troupe-")
+                : Files.createTempDirectory("troupe-");
     }
 
     public long seed() {

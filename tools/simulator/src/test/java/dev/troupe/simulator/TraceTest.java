@@ -1,6 +1,7 @@
 package dev.troupe.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each JVM has its own order of {@code Set.of}, and its own hash codes of identities. */
 @Tag("thorough")
+@Tag("background")
 class TraceTest {
     @ParameterizedTest
     @ValueSource(strings = {"cluster", "members"})
@@ -19,7 +21,7 @@ class TraceTest {
         List<String> first = trace(simulator, folder);
 
         assertThat(first).anyMatch(line -> line.contains("FAULT"));
-        assertThat(trace(simulator, folder)).isEqualTo(first);
+        assertIterableEquals(first, trace(simulator, folder)); // shows only the first difference
     }
 
     private static List<String> trace(String simulator, Path folder) throws IOException, InterruptedException {

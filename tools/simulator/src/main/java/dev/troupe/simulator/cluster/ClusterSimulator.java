@@ -1,28 +1,18 @@
 package dev.troupe.simulator.cluster;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Simulator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One run: a cluster starts, users and faults act on it, and then it must come to rest in the declared state. */
 public final class ClusterSimulator implements Simulator {
-    /** Services compete for addresses and ports only if there are few. */
-    private static final Config CONFIG = ConfigFactory.parseString(
-                    "troupe { services.node-ports = 30000-30005, joining.service-cidr = 10.96.0.0/28 }")
-            .withFallback(ConfigFactory.load());
-
-    private static final int WORKERS = 3;
     private static final Duration START = Duration.ofSeconds(20);
     private static final Duration TROUBLE = Duration.ofSeconds(90);
 
@@ -44,12 +34,8 @@ public final class ClusterSimulator implements Simulator {
 
     @Override
     public void simulate(Run run) {
-        // Agents flush files, which costs nothing in memory.
-        Path memory = Path.of("/dev/shm");
         try {
-            Path folder = Files.isWritable(memory)
-                    ? Files.createTempDirectory(memory, "troupe-")
-                    : Files.createTempDirectory("troupe-");
+            Path folder = Run.newFolder();
             try (World world = new World(run);
                     LoggedErrors _ = new LoggedErrors(world)) {
                 simulate(run, world, folder);
@@ -62,29 +48,26 @@ public final class ClusterSimulator implements Simulator {
     }
 
     private static void simulate(Run run, World world, Path folder) {
-        Journal journal = new Journal(world, CONFIG);
-        Invariants invariants = new Invariants(world, journal);
-        Leases leases = new Leases(world, journal);
-        ControlPlane control = new ControlPlane(world, journal, leases, invariants);
-        List<WorkerMachine> workers = IntStream.rangeClosed(1, WORKERS)
-                .mapToObj(number -> new WorkerMachine(number, folder, world, journal, leases, invariants))
-                .toList();
-        workers.forEach(invariants::watch);
-        Users users = new Users(
-                world,
-                journal,
-                control,
-                workers.stream().map(WorkerMachine::name).toList());
-        control.run(true);
+        SimulatedCluster cluster = SimulatedCluster.of(world, folder);
+        Journal journal = cluster.journal();
+        Invariants invariants = cluster.invariants();
+        Users users = cluster.users();
+        cluster.control().run(true);
+        // Most Services are created at the start.
+        if (world.random("allocations").nextInt(4) == 0 && run.fault(0, Duration.ZERO, "allocations get lost")) {
+            journal.allocator().lose(0.3);
+            world.after(START, () -> journal.allocator().lose(0));
+        }
         users.setUp();
         world.pass(START);
         invariants.noteBystanders();
         users.forgetHistory();
 
-        FaultSchedule faults = new FaultSchedule(world, journal, control, leases, workers, () -> {
-            invariants.restored();
-            users.forgetHistory();
-        });
+        FaultSchedule faults =
+                new FaultSchedule(world, journal, cluster.control(), cluster.leases(), cluster.workers(), () -> {
+                    invariants.restored();
+                    users.forgetHistory();
+                });
         faults.schedule(run, TROUBLE);
         for (int left = 5 + world.random("actions").nextInt(25); left > 0; left--) {
             world.after(world.upTo(TROUBLE, "actions"), users::act);
@@ -94,7 +77,7 @@ public final class ClusterSimulator implements Simulator {
             world.pass(LOOK_EVERY);
         } while (!faults.areOver());
         users.uncordon();
-        awaitRest(world, journal, new SettledState(journal, workers));
+        awaitRest(world, journal, new SettledState(journal, cluster.workers()));
     }
 
     private static void awaitRest(World world, Journal journal, SettledState declared) {

@@ -99,6 +99,7 @@ final class FaultSchedule {
                 during(on -> {
                     control.nodes().forEach(each -> each.link().lose(on ? 0.2 : 0));
                     worker.link().lose(on ? 0.2 : 0);
+                    journal.allocator().lose(on ? 0.3 : 0);
                 });
             case CRASHING_CONTROLLERS -> during(on -> control.crashAfterWrites(on ? 0.25 : 0));
             case TWO_INSTANCES -> once(() -> control.overlap(time.dividedBy(5), world.random(stream)));

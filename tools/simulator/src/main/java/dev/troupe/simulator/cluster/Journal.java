@@ -1,5 +1,6 @@
 package dev.troupe.simulator.cluster;
 
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.api.Conditions;
@@ -25,6 +26,8 @@ import dev.troupe.rbac.RbacIndex;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.server.PlannerSetup;
 import dev.troupe.simulation.copy.CopyParts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,7 @@ final class Journal {
     private final CopyParts parts;
     private final ComponentAuthorizer components;
     private final ObjectClient entities;
+    private final Link allocator;
     private boolean available = true;
 
     Journal(World world, Config config) {
@@ -60,8 +64,8 @@ final class Journal {
         Authorizer authorizer = new Authorizer(Set.of(UserInfo.MASTERS), feed, roles);
         StopAfter stopAfter = SchedulerSettings.from(config).stopAfter();
         this.parts = PlannerSetup.parts(config, feed, Kinds.builtIn(), authorizer, stopAfter, world);
-        Controller.Context allocating = new Controller.Context(
-                        new Link(world, "allocator", this), view("allocator"), EventRecorder.NONE, world)
+        this.allocator = new Link(world, "allocator", this);
+        Controller.Context allocating = new Controller.Context(allocator, view("allocator"), EventRecorder.NONE, world)
                 .drawingFrom(world.random("allocator"));
         RandomGenerator uids = world.random("uids");
         this.entities = new MemoryEntities(
@@ -103,8 +107,20 @@ final class Journal {
         if (row.key().resource().equals(Resources.NODES) && patch.has("status")) {
             patch.put("status", "Ready=" + Conditions.status(row.object().tree(), "Ready"));
         }
-        String text = patch.toString();
+        String text = sorted(patch);
         return because + ' ' + text.substring(0, Math.min(text.length(), LONGEST_PATCH));
+    }
+
+    /** The order of fields means nothing, and may be that of a {@code Map.of}. */
+    private static String sorted(ObjectNode patch) {
+        try {
+            return Json.mapper()
+                    .writer()
+                    .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                    .writeValueAsString(patch);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void publish(ResourceKey key) {
@@ -157,5 +173,10 @@ final class Journal {
 
     ObjectClient entities() {
         return entities;
+    }
+
+    /** The way on which the entities of Services take addresses and ports. */
+    Link allocator() {
+        return allocator;
     }
 }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -107,7 +108,31 @@ final class Users {
             case 6, 7 -> deleteAPod();
             case 8 -> drain(world.oneOf(nodes, STREAM));
             case 9 -> undo(1 + random.nextInt(4));
-            default -> uncordon();
+            default -> {
+                uncordon();
+                editTwice(journal.feed().find(key).orElseThrow());
+            }
+        }
+    }
+
+    /** Two users change the same version of an object. */
+    private void editTwice(StoredObject object) {
+        AtomicInteger accepted = new AtomicInteger();
+        for (ControlNode node : control.nodes().subList(0, 2)) {
+            ObjectNode patch = Json.object();
+            patch.putObject("metadata")
+                    .put("resourceVersion", Long.toString(object.revision()))
+                    .putObject("labels")
+                    .put("edit", node.name() + '-' + object.revision());
+            node.admitted()
+                    .write(new WriteRequest.Patch(
+                            object.key(), "", WriteRequest.PatchType.MERGE, Json.write(patch), options()))
+                    .thenRun(() -> {
+                        if (accepted.incrementAndGet() > 1) {
+                            world.violated(
+                                    "no update is lost", object.key() + " was changed twice at " + object.revision());
+                        }
+                    });
         }
     }
 
@@ -168,11 +193,11 @@ final class Users {
                 node -> patch(ResourceKey.clusterScoped(Resources.NODES, node), "{\"spec\":{\"unschedulable\":null}}"));
     }
 
-    private void create(ObjectNode object) {
+    void create(ObjectNode object) {
         send(new WriteRequest.Create(key(object), object.deepCopy(), options()));
     }
 
-    private void patch(ResourceKey key, String json) {
+    void patch(ResourceKey key, String json) {
         send(new WriteRequest.Patch(
                 key, "", WriteRequest.PatchType.MERGE, json.getBytes(StandardCharsets.UTF_8), options()));
     }

@@ -140,6 +140,10 @@ final class WorkerMachine implements Behaviour {
         sandboxes().forEach(sandbox -> runtime.crashSandbox(sandbox.id()));
     }
 
+    Duration lastRenewal() {
+        return leaseEnd.minus(leases.settings().duration());
+    }
+
     /** Whether it has ever been without its agent or its network. */
     boolean wasTroubled() {
         return troubled;

@@ -24,6 +24,7 @@ final class Clients {
     private final RandomGenerator random;
     private final Map<Request, Operation> history = new LinkedHashMap<>();
     private final Map<String, Long> writtenAt = new HashMap<>();
+    private final Map<String, String> initial = new HashMap<>();
     private int values;
     private boolean stopped;
 
@@ -100,6 +101,13 @@ final class Clients {
         return Scenario.NAMES.stream().allMatch(name -> writtenAt.getOrDefault(name, -1L) >= time);
     }
 
+    /** A recovery or a restoration may have lost writes, so clients start from what it has kept. */
+    void beginHistory() {
+        history.clear();
+        writtenAt.clear();
+        Scenario.NAMES.forEach(name -> initial.put(name, scenario.witness.value(name)));
+    }
+
     /** Gives the history to the checkers of {@code troupe chaos}. */
     void check() {
         for (String name : Scenario.NAMES) {
@@ -108,7 +116,8 @@ final class Clients {
                     .map(Map.Entry::getValue)
                     .toList();
             Stream.concat(
-                            Linearizability.check(name, Entities.ABSENT, operations).stream(),
+                            Linearizability.check(name, initial.getOrDefault(name, Entities.ABSENT), operations)
+                                    .stream(),
                             RegisterRevisions.check(name, operations).stream())
                     .forEach(broken -> {
                         throw new BrokenInvariant(broken.rule(), broken.what());

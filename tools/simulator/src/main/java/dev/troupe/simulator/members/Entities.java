@@ -69,7 +69,7 @@ final class Entities {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
-        this.head = database.tables().position().state().head();
+        this.head = database.tables().head();
         this.recovery = new Recovery(
                 latest,
                 () -> jvm.group().barrier(),

@@ -61,7 +61,7 @@ final class GossipView implements Gossip {
                     if (!running.isEmpty()) {
                         scenario.reached(MemberPath.FOUNDED_BESIDE_A_MEMBER);
                     }
-                    enter(scenario.clusters.computeIfAbsent(state.epoch() + 1, _ -> new GossipCluster()));
+                    found(state.epoch() + 1);
                 }
             } else if (running.stream().allMatch(this::answers)
                     && decided(new LogCommand.Enter(state.epoch(), jvm.uid))) {
@@ -69,6 +69,14 @@ final class GossipView implements Gossip {
             }
             jvm.clock.park(SECOND / 10);
         }
+    }
+
+    void found(long epoch) {
+        enter(scenario.clusters.computeIfAbsent(epoch, _ -> new GossipCluster()));
+    }
+
+    boolean isOldest() {
+        return cluster != null && cluster.members.indexOf(jvm) == 0;
     }
 
     private boolean decided(LogCommand command) {

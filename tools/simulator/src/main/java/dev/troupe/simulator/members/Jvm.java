@@ -7,22 +7,19 @@ import dev.troupe.cluster.failover.MemberDowning;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.replication.JournalGroup;
-import dev.troupe.persistence.replication.MemberClock;
-import dev.troupe.persistence.replication.MemberFiles.MemberIdentity;
 import dev.troupe.persistence.replication.MemberHost;
-import dev.troupe.persistence.replication.MemberQuestions;
+import dev.troupe.persistence.replication.Replication;
+import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.raft.LogListener;
-import dev.troupe.persistence.replication.raft.MemberLinks;
 import dev.troupe.persistence.replication.raft.MemberLog;
 import dev.troupe.persistence.replication.state.GroupState;
-import dev.troupe.persistence.replication.state.LogPosition;
-import dev.troupe.persistence.replication.state.MemberStore;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,47 +31,38 @@ final class Jvm implements MemberHost {
     final JvmClock clock;
     final RandomGenerator random;
     final MemoryDatabase database;
-    final MemberIdentity identity;
     final long uid;
     final EntityLease lease;
     final GossipView gossip;
     final Entities entities;
 
     private final Scenario scenario;
-    private final LogDisk disk;
     private @Nullable ModelLog log;
     private @Nullable JournalGroup group;
     private boolean stopping;
+    private String name = "";
 
-    Jvm(
-            Scenario scenario,
-            ControlMachine machine,
-            JvmClock clock,
-            MemoryDatabase database,
-            LogDisk disk,
-            MemberIdentity identity) {
+    Jvm(Scenario scenario, ControlMachine machine, JvmClock clock) {
         this.scenario = scenario;
         this.machine = machine;
         this.clock = clock;
         this.random = machine.random;
-        this.database = database;
-        this.disk = disk;
-        this.identity = identity;
+        this.database = machine.database.memory;
         this.uid = random.nextLong(1, Long.MAX_VALUE);
         this.lease = new EntityLease(() -> false, clock::nanoTime);
         this.gossip = new GossipView(scenario, this);
         this.entities = new Entities(scenario, this);
     }
 
-    /** The steps of {@code Failover.join}, with timers in the place of its actors. Blocks. */
-    void run() {
-        scenario.trace(() -> this + " starts at " + database.tables().position().index());
-        try {
-            group = new JournalGroup(machine.settings, identity, this);
-        } catch (IOException | SQLException e) {
-            scenario.require(machine.isFull(), "a member can start", e::toString);
-            machine.kill();
-            return;
+    /** The steps of {@code Failover}, with timers in the place of its actors. A single node founds a group at once. Blocks. */
+    void run(Replication replication) throws IOException, SQLException {
+        group = replication.startsAsMember() ? replication.resume(this) : replication.found(this, uid);
+        name = group.self()
+                + '.'
+                + Objects.requireNonNull(machine.files.identity).incarnation();
+        scenario.trace(() -> this + " starts at " + database.position().index());
+        if (!replication.startsAsMember()) {
+            gossip.found(group.state().epoch());
         }
         lease.ownOnly();
         while (clock.result(group().barrier()).isEmpty()) {
@@ -86,6 +74,7 @@ final class Jvm implements MemberHost {
         gossip.join();
         if (!stopping) {
             group().serving();
+            scenario.shipping.start(this);
         }
     }
 
@@ -97,34 +86,29 @@ final class Jvm implements MemberHost {
         return Objects.requireNonNull(log);
     }
 
+    /** A member that finds itself removed only gives its role up. */
+    boolean hasStarted() {
+        return group != null;
+    }
+
     boolean isStopping() {
         return stopping;
     }
 
     @Override
-    public MemberClock clock() {
-        return clock;
-    }
-
-    @Override
-    public MemberStore openStore() {
-        return database.connect();
-    }
-
-    @Override
-    public MemberLinks openLinks(Consumer<String> back) {
-        return scenario.network.links(machine, clock);
-    }
-
-    @Override
     public MemberLog openLog(String id, GroupState state, LogListener listener) {
+        LogDisk disk = machine.files.log;
+        if (!disk.exists()) {
+            Roles alone = new Roles(Set.of(id), Set.of(), Set.of());
+            disk.continueAfter(
+                    listener.flushed(),
+                    state.members().size() == 1
+                            ? new LogDisk.Config(-1, alone, new TreeMap<>(Map.of(id, machine.settings.address())))
+                            : LogDisk.Config.UNKNOWN);
+        }
+        machine.jvm = this;
         log = new ModelLog(scenario, this, disk, id, listener);
         return log;
-    }
-
-    @Override
-    public Runnable serveCopies(String id, MemberQuestions questions, Supplier<LogPosition> position) {
-        return () -> {}; // a ControlMachine takes the tables
     }
 
     @Override
@@ -158,26 +142,6 @@ final class Jvm implements MemberHost {
     }
 
     @Override
-    public int finishedSchema() {
-        return database.tables().position().state().finished();
-    }
-
-    @Override
-    public void started(MemberIdentity started) {
-        machine.identity = started;
-    }
-
-    @Override
-    public void others(List<String> addresses) {
-        // A ControlMachine knows all others.
-    }
-
-    @Override
-    public void fellBehind(long first) {
-        machine.behind = first;
-    }
-
-    @Override
     public void restart(String why) {
         if (!stopping && !clock.hasEnded()) {
             scenario.trace(() -> this + " restarts: " + why);
@@ -206,12 +170,17 @@ final class Jvm implements MemberHost {
     }
 
     @Override
+    public void stopsAlready() {
+        stopping = true;
+    }
+
+    @Override
     public boolean isRestarting() {
         return clock.hasEnded();
     }
 
     @Override
     public String toString() {
-        return identity.id() + '.' + identity.incarnation();
+        return name;
     }
 }

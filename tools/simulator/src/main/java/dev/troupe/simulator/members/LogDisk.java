@@ -42,6 +42,10 @@ final class LogDisk {
         flushed = position.index();
     }
 
+    boolean exists() {
+        return !entries.isEmpty();
+    }
+
     long base() {
         return entries.getFirst().index();
     }

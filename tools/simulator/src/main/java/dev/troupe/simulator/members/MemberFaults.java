@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** The faults of a run: those of {@code troupe chaos}, orderly stops and removals. Each run has its own few kinds. */
+/** The faults of a run: those of {@code troupe chaos}, damaged logs, and the work of operators. Each run has its own few kinds. */
 final class MemberFaults {
     private static final long PERIOD = 18 * SECOND;
     private static final long DRILL_AT = 6 * SECOND;
@@ -62,15 +62,29 @@ final class MemberFaults {
         for (FaultKind kind : EnumSet.complementOf(EnumSet.of(FaultKind.DATABASE_UNREACHABLE))) {
             kinds.add(new Kind(kind.name(), (machine, nanos, own) -> inject(kind, machine, nanos, own)));
         }
-        kinds.add(new Kind("STOP", (machine, _, _) -> stop(machine)));
+        kinds.add(new Kind("STOP", (machine, _, _) -> machine.stop()));
+        kinds.add(new Kind(
+                "DAMAGED_LOG",
+                (machine, nanos, _) ->
+                        lose(machine, nanos, MemberPath.DAMAGED_LOG, () -> machine.files.damaged = true)));
+        kinds.add(new Kind(
+                "LOST_LOG", (machine, nanos, _) -> lose(machine, nanos, MemberPath.DAMAGED_LOG, machine.files::lose)));
+        kinds.add(new Kind("UPGRADE", (_, nanos, own) -> scenario.upgrade.begin(nanos, own)));
+        kinds.add(new Kind("RECOVERY", (machine, _, _) -> scenario.disasters.recover(machine)));
         kinds.add(new Kind("REMOVAL", (machine, _, own) -> remove(machine, own)));
         Collections.shuffle(kinds, random);
+        if (scenario.limits.backups()) {
+            kinds.add(1, new Kind("RESTORATION", (machine, _, _) -> scenario.disasters.restore(machine)));
+        }
         int mix = 1 + random.nextInt(5);
         long at = 0;
         for (int number = random.nextInt(2, MOST_FAULTS); number > 0; number--) {
             // Half of them hit while the cluster deals with the one before.
             at = at > 0 && random.nextBoolean() ? at + random.nextLong(2 * SECOND) : random.nextLong(PERIOD);
             schedule(number, at, kinds.get(random.nextInt(mix)));
+        }
+        if (random.nextInt(3) == 0 && scenario.run.fault(0, Duration.ZERO, "starts are interrupted")) {
+            scenario.machines.forEach(machine -> machine.fragileUntil = end);
         }
         return end;
     }
@@ -109,7 +123,7 @@ final class MemberFaults {
             case DATABASE_CRASH -> machine.restartDatabase(true);
             case FULL_DISK -> machine.fillDisk(nanos);
             case HUNG_DISK -> machine.hungUntil = Math.max(machine.hungUntil, scenario.now() + nanos);
-            case WIPED_DISK -> wipe(machine, nanos);
+            case WIPED_DISK -> lose(machine, nanos, MemberPath.WIPED_MEMBER, machine::wipe);
             case BLACKOUT -> scenario.machines.forEach(each -> each.cutPower(random.nextLong(nanos)));
             case DATABASE_UNREACHABLE -> throw new IllegalArgumentException("members share no database");
         }
@@ -125,42 +139,37 @@ final class MemberFaults {
         }
     }
 
-    /** A cluster that loses a majority for good needs {@code troupe recover}, which is not simulated. */
+    /** A cluster that loses a majority for good needs {@code troupe recover}, which is a fault of its own. */
     private boolean canLoseAMember() {
         Set<String> intact = scenario.machines.stream()
-                .map(machine -> machine.identity)
+                .filter(machine -> !machine.files.damaged)
+                .map(machine -> machine.files.identity)
                 .filter(Objects::nonNull)
                 .map(MemberIdentity::id)
                 .collect(Collectors.toCollection(HashSet::new));
         intact.removeAll(leaving);
         Roles roles = scenario.witness.roles();
         return roles.voters().size() >= 3
+                && !scenario.limits.tight()
+                && scenario.disasters.areOver()
                 && roles.formerVoters().isEmpty()
                 && intact.containsAll(roles.voters())
                 && intact.containsAll(roles.listeners());
     }
 
-    private void wipe(ControlMachine machine, long nanos) {
-        if (canLoseAMember()) {
-            scenario.reached(MemberPath.WIPED_MEMBER);
-            machine.wipe(nanos);
-        } else {
-            machine.cutPower(nanos);
-        }
-    }
-
-    private static void stop(ControlMachine machine) {
-        Jvm jvm = machine.jvm;
-        if (jvm != null) {
-            jvm.clock.post(0, () -> jvm.stop("it is asked to"));
+    private void lose(ControlMachine machine, long nanos, MemberPath path, Runnable loss) {
+        machine.cutPower(nanos);
+        if (canLoseAMember() && machine.files.identity != null) {
+            scenario.reached(path);
+            loss.run();
         }
     }
 
     /** The two calls of {@code MemberRemoval}, on any member. */
     private void remove(ControlMachine machine, RandomGenerator random) {
-        MemberIdentity member = machine.identity;
+        MemberIdentity member = machine.files.identity;
         Jvm asked = scenario.anyMachine(random).jvm;
-        if (member == null || asked == null || !canLoseAMember()) {
+        if (member == null || asked == null || !asked.hasStarted() || !canLoseAMember()) {
             return;
         }
         leaving.add(member.id());

@@ -3,6 +3,7 @@ package dev.troupe.simulator.members;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.troupe.cluster.failover.MemberDowning;
+import dev.troupe.persistence.journal.StartProgress;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Simulator;
@@ -27,8 +28,9 @@ public final class MembersSimulator implements Simulator {
     @Override
     public void simulate(Run run) {
         // The members' own lines have real times, and would drown the trace.
-        for (Class<?> type : List.of(JournalGroup.class, MemberDowning.class)) {
-            ((Logger) LoggerFactory.getLogger(type.getPackageName())).setLevel(Level.OFF);
+        for (String name : List.of(
+                JournalGroup.class.getPackageName(), MemberDowning.class.getPackageName(), StartProgress.LOGGER)) {
+            ((Logger) LoggerFactory.getLogger(name)).setLevel(Level.OFF);
         }
         try {
             // Virtual threads take turns much faster among themselves than with a thread of the kernel.
@@ -48,6 +50,7 @@ public final class MembersSimulator implements Simulator {
             scenario.simulate();
         } finally {
             scenario.agenda.close();
+            scenario.shipping.close();
         }
     }
 }

@@ -1,12 +1,14 @@
 package dev.troupe.simulator.members;
 
 import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.journal.NameEnd;
 import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogPosition;
 import dev.troupe.persistence.replication.state.LogRow;
 import dev.troupe.persistence.replication.state.MemberStore;
+import dev.troupe.protocol.feed.Era;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,9 +16,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** A model of a member's PostgreSQL, for rows of objects. {@code ITMemberStore} holds it to the real one. */
 final class MemoryDatabase {
@@ -27,7 +31,30 @@ final class MemoryDatabase {
     private boolean full;
 
     /** @param rows in the order of their revisions */
-    record Tables(LogPosition position, long forgotten, List<Row> rows) {}
+    record Tables(@Nullable LogPosition position, long forgotten, List<Row> rows) {
+        static final Tables EMPTY = new Tables(null, 0, List.of());
+
+        long head() {
+            return rows.isEmpty() ? 0 : rows.getLast().ordering();
+        }
+
+        Tables at(@Nullable LogPosition next) {
+            return new Tables(next, forgotten, rows);
+        }
+
+        /** With the row that begins an era, and without a position. */
+        Tables inEra(long era) {
+            List<Row> next = new ArrayList<>(rows);
+            next.add(new Row(era * Era.SIZE, "era", era, 0, "", new byte[1]));
+            return new Tables(null, forgotten, next);
+        }
+
+        /** The value that a node would load. */
+        String value(String name) {
+            return Entities.found(last(rows, name).map(CommittedRow::of).orElse(null))
+                    .value();
+        }
+    }
 
     MemoryDatabase(Tables tables) {
         states.add(tables);
@@ -37,6 +64,17 @@ final class MemoryDatabase {
         return states.getLast();
     }
 
+    /** That of a member. */
+    LogPosition position() {
+        return Objects.requireNonNull(tables().position());
+    }
+
+    /** A transaction that waits for the disk. */
+    void store(Tables next) {
+        states.clear();
+        states.add(next);
+    }
+
     /** Breaks all connections. */
     void restart() {
         restarts++;
@@ -44,10 +82,10 @@ final class MemoryDatabase {
 
     /** Returns whether transactions were lost. */
     boolean crash(RandomGenerator random) {
-        long before = tables().position().index();
+        LogPosition before = tables().position();
         states.subList(1 + random.nextInt(states.size()), states.size()).clear();
         restart();
-        return tables().position().index() < before;
+        return !Objects.equals(tables().position(), before);
     }
 
     void full(boolean now) {
@@ -106,12 +144,12 @@ final class MemoryDatabase {
 
         @Override
         public Optional<LogPosition> position() throws SQLException {
-            return Optional.of(read().position());
+            return Optional.ofNullable(read().position());
         }
 
         @Override
         public long head() throws SQLException {
-            return read().rows().isEmpty() ? 0 : tables().rows().getLast().ordering();
+            return read().head();
         }
 
         @Override

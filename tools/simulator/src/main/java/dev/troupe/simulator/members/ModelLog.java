@@ -244,10 +244,9 @@ final class ModelLog implements MemberLog {
         byte[] command = entry.command();
         try {
             if (command != null) {
-                LogPosition before = jvm.database.tables().position();
+                LogPosition before = jvm.database.position();
                 listener.apply(entry.term(), applied, new ByteArrayInputStream(command));
-                scenario.witness.applied(
-                        applied, command, before, jvm.database.tables().position());
+                scenario.witness.applied(applied, command, before, jvm.database.position());
             }
         } catch (IOException | SQLException e) {
             scenario.require(

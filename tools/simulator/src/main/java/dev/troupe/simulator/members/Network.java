@@ -1,5 +1,7 @@
 package dev.troupe.simulator.members;
 
+import static dev.troupe.simulator.members.Agenda.SECOND;
+
 import dev.troupe.persistence.replication.raft.MemberLinks;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,7 +51,11 @@ final class Network {
         return new MemberLinks() {
             @Override
             public CompletableFuture<byte[]> ask(String address, String group, byte[] question, Duration timeout) {
-                return call(address, timeout, log -> log.listener().answer(question));
+                return call(
+                        address,
+                        timeout,
+                        log -> inGroup(log, group)
+                                .thenCompose(_ -> log.listener().answer(question)));
             }
 
             @Override
@@ -57,12 +63,25 @@ final class Network {
                 return call(address, timeout, log -> log.append(entry));
             }
 
+            @Override
+            public String groupAt(String address) throws IOException {
+                return clock.result(call(
+                                address, Duration.ofSeconds(30), log -> CompletableFuture.completedFuture(group(log))))
+                        .orElseThrow(() -> REFUSED);
+            }
+
             private <T> CompletableFuture<T> call(
                     String address, Duration timeout, Function<ModelLog, CompletionStage<T>> request) {
                 CompletableFuture<T> response = new CompletableFuture<>();
                 ControlMachine to = scenario.machine(address);
                 Jvm server = to.jvm;
-                if (server != null) {
+                if (server != null
+                        && from.breaks()) { // a slow member may get the request after those of the next start
+                    scenario.agenda.after(0, from::kill);
+                    server.clock.post(from.random.nextLong(8 * SECOND), () -> {
+                        CompletionStage<T> _ = request.apply(server.log());
+                    });
+                } else if (server != null) {
                     send(
                             from,
                             to,
@@ -86,5 +105,15 @@ final class Network {
                 // There are no connections.
             }
         };
+    }
+
+    private static String group(ModelLog log) {
+        return log.listener().flushed().state().group();
+    }
+
+    private static CompletableFuture<?> inGroup(ModelLog log, String group) {
+        return group(log).equals(group)
+                ? CompletableFuture.completedFuture(group)
+                : CompletableFuture.failedFuture(new IOException("it is in another group"));
     }
 }

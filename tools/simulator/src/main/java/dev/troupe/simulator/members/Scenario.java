@@ -10,6 +10,7 @@ import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,12 +43,16 @@ final class Scenario {
     final TimeLimits timeLimits = new TimeLimits(this);
     final Network network;
     final Clients clients;
+    final Disasters disasters = new Disasters(this);
+    final SchemaUpgrade upgrade = new SchemaUpgrade(this);
+    final Shipping shipping;
     final List<ControlMachine> machines = new ArrayList<>();
 
     /** By their epochs. */
     final SortedMap<Long, GossipCluster> clusters = new TreeMap<>();
 
     private final Map<String, ControlMachine> byAddress = new HashMap<>();
+    private final List<MemoryDatabase.Tables> copies = new ArrayList<>();
 
     /**
      * What each run draws for itself. Times are the longest ones, in nanoseconds.
@@ -55,6 +60,8 @@ final class Scenario {
      * @param drill see {@link TimeLimits}
      * @param segment how many entries are purged together
      * @param forgets whether deleted names are forgotten, as after a finished upgrade
+     * @param step of a start, which changes the disk
+     * @param tight whether the disks have no room for two databases until after the faults
      */
     record Limits(
             boolean drill,
@@ -62,10 +69,13 @@ final class Scenario {
             long latency,
             long flush,
             long apply,
+            long step,
             long thinking,
             long keptBytes,
             int segment,
-            boolean forgets) {
+            boolean forgets,
+            boolean tight,
+            boolean backups) {
         static Limits draw(RandomGenerator random) {
             boolean drill = random.nextInt(5) == 0;
             LongSupplier time = () -> drill ? MILLI : MILLI << random.nextInt(7);
@@ -75,10 +85,13 @@ final class Scenario {
                     time.getAsLong(),
                     time.getAsLong(),
                     time.getAsLong(),
+                    4 * time.getAsLong(),
                     random.nextLong(200, 700) * MILLI,
                     100L << random.nextInt(8),
                     1 + random.nextInt(8),
-                    random.nextBoolean());
+                    random.nextBoolean(),
+                    random.nextInt(5) == 0,
+                    random.nextInt(6) == 0);
         }
     }
 
@@ -87,32 +100,60 @@ final class Scenario {
         this.limits = Limits.draw(run.random("limits"));
         this.network = new Network(this, limits.machines());
         this.clients = new Clients(this);
+        this.shipping = new Shipping(this);
+        for (int number = 0; number < limits.machines(); number++) {
+            ControlMachine machine = new ControlMachine(this, number);
+            machines.add(machine);
+            byAddress.put(machine.settings.address(), machine);
+        }
     }
 
     void simulate() {
         trace(limits::toString);
         RandomGenerator random = run.random("operator");
         for (int number = 0; number < limits.machines(); number++) {
-            ControlMachine machine = new ControlMachine(this, number);
-            machines.add(machine);
-            byAddress.put(machine.settings.address(), machine);
             agenda.after(
                     number == 0 ? 0 : random.nextLong(number < 3 || limits.drill() ? SECOND : 12 * SECOND),
-                    machine::start);
+                    machines.get(number)::start);
         }
-        machines.getFirst().found();
+        machines.forEach(machine -> machine.database.tight = limits.tight());
         clients.start();
         compact(random);
         long calm = new MemberFaults(this).schedule();
         advanceTo(calm);
+        agenda.after(10 * SECOND, () -> machines.forEach(machine -> machine.database.tight = false));
+        await(disasters::areOver);
+        await(upgrade::isOver);
         await(() -> isHealthy() && clients.haveWrittenAllSince(calm));
         clients.stop();
         await(() -> isHealthy() && members().allMatch(jvm -> jvm.group().state().equals(witness.state())));
         members().forEach(witness::checkDatabase);
         clients.check();
+        await(shipping::isComplete);
+        shipping.check();
     }
 
-    private void advanceTo(long end) {
+    /** A single node has become the only member of a new group. */
+    void founded(ControlMachine founder) {
+        trace(() -> founder + " founds a group at revision " + founder.database.head());
+        clients.check();
+        disasters.founded(founder);
+        witness.founded(founder.database.memory);
+        clients.beginHistory();
+        clusters.clear();
+    }
+
+    /** What stands for these tables in a message or a file. */
+    byte[] asBytes(MemoryDatabase.Tables tables) {
+        copies.add(tables);
+        return ByteBuffer.allocate(Integer.BYTES).putInt(copies.size() - 1).array();
+    }
+
+    MemoryDatabase.Tables tables(byte[] bytes) {
+        return copies.get(ByteBuffer.wrap(bytes).getInt());
+    }
+
+    void advanceTo(long end) {
         while (agenda.step(end)) {
             witness.checkLeases();
         }
@@ -161,7 +202,7 @@ final class Scenario {
         Set<String> wanted = witness.wanted();
         Roles roles = witness.roles();
         int voters = wanted.size() == MOST_MACHINES ? MOST_MACHINES : Math.min(wanted.size(), 3);
-        return machines.stream().allMatch(machine -> machine.identity != null)
+        return machines.stream().allMatch(machine -> machine.files.identity != null)
                 && members()
                                 .filter(jvm -> jvm.gossip.isUp()
                                         && jvm.lease.valid()
@@ -182,7 +223,8 @@ final class Scenario {
 
     private Stream<Jvm> members() {
         Set<String> wanted = witness.wanted();
-        return jvms().filter(jvm -> wanted.contains(jvm.identity.id()));
+        return jvms().filter(
+                        jvm -> jvm.hasStarted() && wanted.contains(jvm.group().self()));
     }
 
     Stream<Jvm> jvms() {

@@ -1,12 +1,14 @@
 package dev.troupe.simulator.members;
 
 import dev.troupe.persistence.journal.CommittedRow;
+import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogEntry;
 import dev.troupe.persistence.replication.state.LogPosition;
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.members.LogDisk.Config;
 import dev.troupe.simulator.members.LogDisk.Entry;
@@ -22,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Sees what all members commit, apply and answer, and checks at once what must always hold. */
 final class Witness {
@@ -30,13 +31,22 @@ final class Witness {
     private final List<Entry> log = new ArrayList<>();
     private final Map<Long, LogPosition> positions = new HashMap<>();
     private final Set<String> effective = new HashSet<>();
-    private final List<Stored> rows = new ArrayList<>();
+    private final Map<Long, Stored> rows = new HashMap<>();
     private final Map<String, Stored> newest = new HashMap<>();
     private final Set<String> notWritten = new HashSet<>();
     private GroupState state = new GroupState(Scenario.GROUP, 0, 0, 0, 0, 0, List.of());
     private long acknowledged;
+    private long head;
 
-    private record Stored(String name, long number, long revision, String value) {}
+    private record Stored(String name, long number, long revision, String value) {
+        static Stored of(CommittedRow row) {
+            return new Stored(
+                    row.persistenceId(),
+                    row.sequenceNumber(),
+                    row.revision(),
+                    Entities.found(row).value());
+        }
+    }
 
     Witness(Scenario scenario) {
         this.scenario = scenario;
@@ -116,25 +126,56 @@ final class Witness {
 
     /** A row has reached a member's memory. */
     void stored(CommittedRow committed) {
-        Stored row = new Stored(
-                committed.persistenceId(),
-                committed.sequenceNumber(),
-                committed.revision(),
-                Entities.found(committed).value());
-        if (row.revision() == rows.size() + 1) {
-            rows.add(row);
-            Stored last = newest.put(row.name(), row);
-            scenario.require(
-                    last == null || last.number() < row.number(),
-                    "a name's newest row is its highest",
-                    () -> row + " after " + last);
-            scenario.require(!notWritten.contains(row.value()), "a refused write is not stored", row::toString);
+        Stored row = Stored.of(committed);
+        if (row.revision() == head + 1) {
+            rows.put(++head, row);
+            note(row);
         }
-        scenario.require(row.equals(row(row.revision())), "all members have the same rows", row::toString);
+        scenario.require(row.equals(rows.get(row.revision())), "all members have the same rows", row::toString);
     }
 
-    private @Nullable Stored row(long revision) {
-        return revision >= 1 && revision <= rows.size() ? rows.get((int) revision - 1) : null;
+    private void note(Stored row) {
+        Stored last = newest.put(row.name(), row);
+        scenario.require(
+                last == null || last.number() < row.number(),
+                "a name's newest row is its highest",
+                () -> row + " after " + last);
+        scenario.require(!notWritten.contains(row.value()), "a refused write is not stored", row::toString);
+    }
+
+    /** Whether the rows up to a revision are those that the members have stored. */
+    boolean agrees(MemoryDatabase.Tables tables, long revision) {
+        return tables.head() >= revision
+                && tables.rows().stream()
+                        .filter(row -> row.isEntry() && row.ordering() <= revision && rows.containsKey(row.ordering()))
+                        .allMatch(row -> Stored.of(CommittedRow.of(row)).equals(rows.get(row.ordering())));
+    }
+
+    /** The revision up to which this log has committed entries, and a member has applied them. */
+    long committedIn(LogDisk disk) {
+        return log.stream()
+                .filter(disk::has)
+                .map(entry -> positions.get(entry.index()))
+                .filter(Objects::nonNull)
+                .mapToLong(position -> position.state().head())
+                .max()
+                .orElse(0);
+    }
+
+    void founded(MemoryDatabase database) {
+        long begins = database.tables().head();
+        scenario.require(
+                begins == head || Era.start(begins) > head,
+                "no revision is used twice",
+                () -> begins + " after " + head);
+        head = begins;
+        state = database.position().state();
+        log.clear();
+        positions.clear();
+        newest.clear();
+        for (Row row : database.lastRows(Scenario.NAMES)) {
+            note(Stored.of(CommittedRow.of(row)));
+        }
     }
 
     String value(String name) {
@@ -143,7 +184,7 @@ final class Witness {
     }
 
     void acknowledged(String name, String value, long revision) {
-        Stored row = row(revision);
+        Stored row = rows.get(revision);
         scenario.require(
                 row != null && row.name().equals(name) && row.value().equals(value),
                 "an acknowledged write is stored",
@@ -160,7 +201,7 @@ final class Witness {
         if (!value.equals(Entities.ABSENT)) {
             notWritten.add(value);
             scenario.require(
-                    rows.stream().noneMatch(row -> row.value().equals(value)),
+                    rows.values().stream().noneMatch(row -> row.value().equals(value)),
                     "a refused write is not stored",
                     () -> value);
         }
@@ -184,11 +225,7 @@ final class Witness {
     /** A member that has applied all entries would load each object as it was last written. */
     void checkDatabase(Jvm jvm) {
         for (String name : Scenario.NAMES) {
-            String loaded = Entities.found(jvm.database.lastRows(List.of(name)).stream()
-                            .map(CommittedRow::of)
-                            .findFirst()
-                            .orElse(null))
-                    .value();
+            String loaded = jvm.database.tables().value(name);
             if (!loaded.equals(value(name))) {
                 throw new BrokenInvariant(
                         "no object is lost", jvm + " has '" + loaded + "' for " + name + ", not " + value(name));

@@ -6,9 +6,11 @@ import dev.troupe.simulator.Search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seed 18 has found a controller that spins. */
+@Tag("background")
 class ClusterSimulatorTest {
     private static final int SEEDS = 60;
 

@@ -18,6 +18,7 @@ import dev.troupe.persistence.replication.state.LogRow;
 import dev.troupe.persistence.replication.state.MemberStore;
 import dev.troupe.persistence.replication.state.PostgresStore;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.testkit.ProgramCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,7 +43,7 @@ class ITMemberStore {
     void theModelDoesWhatPostgresDoes(@TempDir Path directory) throws Exception {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         EmbeddedPostgres server = EmbeddedPostgres.start(new EmbeddedSettings(
-                directory.resolve("database"), binaries(), "nobody", 0, 24, 60, Duration.ofSeconds(60)));
+                directory.resolve("database"), ProgramCache.postgres(), "nobody", 0, 24, 60, Duration.ofSeconds(60)));
         try (Database database = new Database(server::address, Duration.ofSeconds(20), 1)) {
             database.migrate(Duration.ofSeconds(60));
             START.begin(database);
@@ -58,13 +59,6 @@ class ITMemberStore {
         } finally {
             server.stop();
         }
-    }
-
-    /** Where the tests of the module persistence keep them too. */
-    private static Path binaries() {
-        return "root".equals(System.getProperty("user.name"))
-                ? Path.of("/var/cache/troupe/postgresql")
-                : Path.of(System.getProperty("user.home"), ".cache", "troupe", "postgresql");
     }
 
     private static LogPosition position(long index, long head) {

@@ -1,18 +1,23 @@
 package dev.troupe.simulator.members;
 
+import static dev.troupe.simulator.members.Agenda.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Search;
 import dev.troupe.simulator.Simulator;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("background")
 class MembersSimulatorTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 300;
 
     private final Simulator simulator = new MembersSimulator();
 
@@ -22,7 +27,7 @@ class MembersSimulatorTest {
         Search search = new Search(simulator, reports::add);
 
         LongStream.rangeClosed(1, SEEDS).forEach(search::run);
-        LongStream.of(90, 397, 645, 2203, 2378).forEach(search::run); // these have failed once
+        LongStream.of(397, 405, 645, 871, 1467, 2203, 2378).forEach(search::run); // these have failed once
 
         assertThat(reports).isEmpty();
         assertThat(search.reached())
@@ -32,6 +37,33 @@ class MembersSimulatorTest {
     @Test
     void oneSeedGivesOneTrace() {
         assertThat(trace(1)).isEqualTo(trace(1)).isNotEqualTo(trace(2));
+    }
+
+    /** Seeds find this only if four receivers crash in a row. */
+    @Test
+    void abandonedCopiesKeepANewMemberOutForTenSeconds() {
+        Scenario scenario = new Scenario(new Run(1, Set.of(), null));
+        ControlMachine founder = scenario.machines.getFirst();
+        ControlMachine second = scenario.machines.get(1);
+        byte[] open =
+                ("copy-open \n{\"index\":-1,\"schema\":" + founder.installed + '}').getBytes(StandardCharsets.UTF_8);
+        try {
+            founder.start();
+            scenario.advanceTo(5 * SECOND);
+            for (int copy = 0; copy < 4; copy++) {
+                Objects.requireNonNull(founder.jvm).log().listener().answer(open);
+            }
+
+            second.start();
+
+            scenario.advanceTo(15 * SECOND);
+            assertThat(second.jvm).isNull();
+            scenario.advanceTo(20 * SECOND);
+            assertThat(second.jvm).isNotNull();
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
     }
 
     private List<String> trace(long seed) {
