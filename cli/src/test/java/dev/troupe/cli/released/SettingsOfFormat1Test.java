@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
+import dev.troupe.cli.rules.CheckoutFiles;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every setting of the first release is still read under its name, and has the same default. */
@@ -64,10 +64,8 @@ class SettingsOfFormat1Test {
     @Test
     void everySettingIsReadSomewhere() throws IOException {
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            for (Path file : files.filter(path -> path.toString().contains("/src/main/java/")
-                            && path.toString().endsWith(".java"))
-                    .toList()) {
+        for (Path file : CheckoutFiles.endingWith(".java")) {
+            if (file.toString().contains("/src/main/java/")) {
                 sources.append(Files.readString(file));
             }
         }

@@ -3,11 +3,8 @@ package dev.troupe.cli.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The links of all Markdown files lead somewhere, and each module has a README. */
 class MarkdownTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Set<String> NO_SOURCES = Set.of(".git", ".troupe", "dist", "node_modules", "target");
+    private static final Path ROOT = CheckoutFiles.ROOT;
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern CODE = Pattern.compile("`[^`\\n]*`");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
@@ -29,7 +25,7 @@ class MarkdownTest {
 
     @Test
     void allLinksResolve() throws IOException {
-        List<Path> pages = pages();
+        List<Path> pages = CheckoutFiles.endingWith(".md");
         assertThat(pages).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/checklists/setting.md"));
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {
@@ -90,27 +86,5 @@ class MarkdownTest {
 
     private static List<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(match -> match.group(1)).toList();
-    }
-
-    private static List<Path> pages() throws IOException {
-        List<Path> pages = new ArrayList<>();
-        Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return NO_SOURCES.contains(
-                                ROOT.relativize(directory).getFileName().toString())
-                        ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (file.toString().endsWith(".md")) {
-                    pages.add(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return pages;
     }
 }

@@ -12,13 +12,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TidyTest {
     private static final int MAX_FILE_LINES = 400;
     private static final int MAX_METHOD_LINES = 60;
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = CheckoutFiles.ROOT;
     private static final Pattern SLEEP = Pattern.compile("Thread\\.sleep\\(");
     private static final Pattern BARE_MESSAGE = Pattern.compile("\\b(e|cause|failure|thrown)\\.getMessage\\(\\)");
     private static final Pattern MACHINE_PATH = Pattern.compile("[\"' =(]/(work|root)/");
@@ -137,16 +135,9 @@ class TidyTest {
     }
 
     private static List<Path> sources(String under) throws IOException {
-        List<Path> sources = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(ROOT)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String path = ROOT.relativize(file).toString();
-                if (path.endsWith(".java") && !path.contains("target/") && path.contains(under)) {
-                    sources.add(file);
-                }
-            }
-        }
-        return sources;
+        return CheckoutFiles.endingWith(".java").stream()
+                .filter(file -> ROOT.relativize(file).toString().contains(under))
+                .toList();
     }
 
     private static Set<String> exceptions(String list) throws IOException {

@@ -21,7 +21,10 @@ record TestJvm(Path checkout, TestSelection selection) {
             "-Djunit.jupiter.execution.parallel.mode.classes.default=same_thread",
             "-Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation");
 
-    /** @param logs the directory for the job's output, its report and the logs of its nodes */
+    /**
+     * @param logs the directory for the job's output, its report and the logs of its nodes
+     * @param background whether it gets the lowest priority
+     */
     Process start(TestJob job, Path logs, boolean background) throws IOException {
         boolean lint = job.equals(TestJob.LINT);
         List<String> command = lint ? List.of("env", "TROUPE_BUILD=no", "./troupe", "lint") : junit(job, logs);
