@@ -148,6 +148,7 @@ final class MemberFaults {
                 .map(MemberIdentity::id)
                 .collect(Collectors.toCollection(HashSet::new));
         intact.removeAll(leaving);
+        intact.retainAll(scenario.witness.wanted());
         Roles roles = scenario.witness.roles();
         return roles.voters().size() >= 3
                 && !scenario.limits.tight()
