@@ -17,6 +17,10 @@ final class ApiPod {
     private final PodEvents events;
     private boolean known;
     private long toldRevision;
+
+    /** Whether the feed has reported a deletion. The restoration of a later backup takes it back with a higher revision. */
+    private boolean toldEnd;
+
     private @Nullable StoredObject object;
     private @Nullable Pod pod;
     private JsonNode status = Json.object();
@@ -34,14 +38,17 @@ final class ApiPod {
      * @throws IllegalStateException if the pod was being removed, and is to run again: only a new worker can do that
      */
     void told(PodObject next) {
-        if (next.stored().revision() < toldRevision && object != null) {
-            if ((pod == null || object.header().terminating())
-                    && !next.stored().header().terminating()) {
-                throw new IllegalStateException("a restoration has taken the deletion of this pod back");
-            }
+        boolean wentBack = next.stored().revision() < toldRevision;
+        boolean removing =
+                toldEnd || (wentBack && object != null && object.header().terminating());
+        if (removing && !next.stored().header().terminating()) {
+            throw new IllegalStateException("a restoration has taken the deletion of this pod back");
+        }
+        if (wentBack) {
             object = null;
         }
         toldRevision = next.stored().revision();
+        toldEnd = next.stored().header().terminating();
         update(next);
     }
 
@@ -69,6 +76,7 @@ final class ApiPod {
             orphanGraceSeconds = Pods.graceSeconds(pod);
         }
         pod = null;
+        toldEnd = true;
     }
 
     /** Asks the node again for the resources of a resize that had to wait. */

@@ -1,9 +1,6 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
-import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.node.plan.ObservedPodState;
@@ -22,8 +19,6 @@ import dev.troupe.node.userns.NamespacedPods;
 import dev.troupe.node.userns.UserNamespaceMetrics;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.object.ObjectClient;
-import dev.troupe.protocol.object.WriteOptions;
-import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.VolumeManager;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -180,7 +175,7 @@ public final class StepRunner {
                     exclusives.gone(subject.uid());
                     ProbeMetrics.forget(subject.uid());
                 });
-            case PodAction.DeleteObject delete -> deleteObject(pod(subject));
+            case PodAction.DeleteObject delete -> new FinalDeletion(objects, clock).of(pod(subject));
         };
     }
 
@@ -249,24 +244,6 @@ public final class StepRunner {
             throw new IllegalStateException("runtimeclass.node.k8s.io \"" + name + "\" not found");
         }
         return handler;
-    }
-
-    private CompletionStage<Outcome> deleteObject(Pod pod) {
-        ResourceKey key = new ResourceKey(
-                Resources.PODS,
-                pod.getMetadata().getNamespace(),
-                pod.getMetadata().getName());
-        WriteRequest.Delete request = new WriteRequest.Delete(
-                key, 0L, null, pod.getMetadata().getUid(), null, WriteOptions.internal("node-agent", clock.instant()));
-        return objects.write(request)
-                .<Outcome>thenApply(written -> new Outcome.Done())
-                .exceptionally(
-                        failure -> isGone(failure) ? new Outcome.Done() : new Outcome.Failed(Failures.text(failure)));
-    }
-
-    private static boolean isGone(Throwable failure) {
-        return Failures.cause(failure) instanceof ApiException refusal
-                && (refusal.code() == 404 || refusal.code() == 409);
     }
 
     private Outcome failed(PodAction step, Throwable failure, Subject subject) {

@@ -89,6 +89,9 @@ public final class RemoteObjects implements ObjectClient {
         if (delete.uid() != null) {
             options.putObject("preconditions").put("uid", delete.uid());
         }
+        if (delete.resourceVersion() != null) {
+            Json.child(options, "preconditions").put("resourceVersion", delete.resourceVersion());
+        }
         return options;
     }
 

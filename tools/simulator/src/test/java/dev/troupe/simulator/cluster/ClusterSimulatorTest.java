@@ -20,6 +20,7 @@ class ClusterSimulatorTest {
         Search search = new Search(new ClusterSimulator(), reports::add);
 
         LongStream.rangeClosed(1, SEEDS).forEach(search::run);
+        LongStream.of(1798633821318L, 1798633821383L, 1798633821600L).forEach(search::run); // restorations revive pods
 
         assertThat(reports).isEmpty();
         assertThat(search.reached())
