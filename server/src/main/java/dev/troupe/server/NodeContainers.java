@@ -11,6 +11,7 @@ import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.adapter.CriSettings;
+import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.node.adapter.SeLinuxHost;
 import dev.troupe.node.adapter.UserRuntime;
 import dev.troupe.node.adapter.UserRuntimeImages;
@@ -25,6 +26,7 @@ import dev.troupe.server.network.PodNetworking;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.vxlan.adapter.LinuxPodNetwork;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -108,6 +110,10 @@ record NodeContainers(
         ContainerdProcess process = HostAddress.hostName().equals(node.name())
                 ? new ContainerdProcess(containerd)
                 : ContainerdProcess.named(containerd, node.name());
+        if (!agent.getString(CGROUP_ROOT).isEmpty()) {
+            process.runIn(NodeCgroup.ofRuntime(
+                    Path.of(agent.getString("cgroup-mount")), config.getString("troupe.node.cgroup-root")));
+        }
         process.start();
         if (node.run().equals(Volumes.RUN_FOLDER_OF_MACHINE)) {
             CrictlConfig.of(containerd.directory()).create();

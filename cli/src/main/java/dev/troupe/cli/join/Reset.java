@@ -123,7 +123,7 @@ public final class Reset {
         onHost.release();
         EmbeddedPostgres.stopRunning(layout.data().resolve("database"));
         if (cniConfig.isPresent()) {
-            ControlGroups.removeTree(Path.of(NodeCgroup.beside(NodeSettings.CGROUP_ROOT)));
+            NodeCgroup.removeBeside(NodeSettings.CGROUP_ROOT);
         }
     }
 

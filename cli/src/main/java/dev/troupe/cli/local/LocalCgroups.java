@@ -26,7 +26,7 @@ record LocalCgroups(ClusterState cluster) {
 
     void remove() {
         cluster.controlNodes().forEach(node -> ControlGroups.removeTree(Path.of(own(node))));
-        ControlGroups.removeTree(Path.of(common()));
+        NodeCgroup.removeBeside(NodeConfiguration.cgroupRoot(cluster));
     }
 
     private String common() {

@@ -41,6 +41,7 @@ public final class ContainerdProcess implements AutoCloseable {
     private final ContainerdSettings settings;
     private final List<String> launcher;
     private final ProcessLog log;
+    private volatile Optional<NodeCgroup> group = Optional.empty();
     private volatile boolean supervised;
     private volatile String ociRuntime = "";
     private volatile Optional<ProcessHandle> process = Optional.empty();
@@ -68,6 +69,11 @@ public final class ContainerdProcess implements AutoCloseable {
         this.launcher = List.copyOf(launcher);
         this.log =
                 new ProcessLog(settings.logFile(), settings.directory().resolve("containerd.log.1"), LOG_LIMIT_BYTES);
+    }
+
+    /** Call it before {@link #start}. Otherwise containerd stays in the control group of this JVM. */
+    public void runIn(NodeCgroup own) {
+        group = Optional.of(own);
     }
 
     /**
@@ -161,6 +167,7 @@ public final class ContainerdProcess implements AutoCloseable {
 
     private ProcessHandle launch() throws IOException {
         log.rotate();
+        Thread.currentThread().setPriority(Thread.NORM_PRIORITY); // containers would inherit another one
         // setsid replaces itself with containerd, so that the child's process id is containerd's.
         List<String> command =
                 new ArrayList<>(List.of(HostPrograms.find("setsid").toString()));
@@ -212,6 +219,7 @@ public final class ContainerdProcess implements AutoCloseable {
     }
 
     private void watch(ProcessHandle handle) {
+        group.ifPresent(own -> own.addAlone(handle));
         handle.onExit().thenAcceptAsync(_ -> {
             if (supervised) {
                 LOG.warn("containerd (process {}) ended unexpectedly; its containers keep running", handle.pid());

@@ -18,6 +18,7 @@ public final class NodeCgroup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCgroup.class);
 
     private static final int WEIGHT = 5;
+    private static final int WEIGHT_OF_THE_RUNTIME = 2;
 
     private final Path mount;
     private final String name;
@@ -26,6 +27,24 @@ public final class NodeCgroup {
     /** The group beside this root of the pods' groups. */
     public static String beside(String podsRoot) {
         return podsRoot + "-nodes";
+    }
+
+    /**
+     * The group of containerd and its shims. In the node's own group, the hundreds of processes of starting pods would leave next to
+     * nothing for the JVM and its database.
+     */
+    public static NodeCgroup ofRuntime(Path mount, String podsRoot) {
+        return new NodeCgroup(mount, runtimeBeside(podsRoot), WEIGHT_OF_THE_RUNTIME);
+    }
+
+    private static String runtimeBeside(String podsRoot) {
+        return podsRoot + "-runtime";
+    }
+
+    /** Removes the groups beside this root that have no processes. */
+    public static void removeBeside(String podsRoot) {
+        ControlGroups.removeTree(Path.of(beside(podsRoot)));
+        ControlGroups.removeTree(Path.of(runtimeBeside(podsRoot)));
     }
 
     /**
@@ -67,11 +86,21 @@ public final class NodeCgroup {
 
     /** Moves a process and its descendants into the group. Where the host refuses that, they run as they are. */
     public void add(ProcessHandle process) {
+        add(process, true);
+    }
+
+    /** As {@link #add(ProcessHandle)}, but its present descendants stay where they are: they may be containers. */
+    public void addAlone(ProcessHandle process) {
+        add(process, false);
+    }
+
+    private void add(ProcessHandle process, boolean descendants) {
         try {
             for (Path group : create()) {
                 // The parent first: children that it starts from then on are born in the group.
                 move(process, group);
-                for (ProcessHandle descendant : process.descendants().toList()) {
+                for (ProcessHandle descendant :
+                        descendants ? process.descendants().toList() : List.<ProcessHandle>of()) {
                     move(descendant, group);
                 }
             }
