@@ -50,7 +50,7 @@ final class CompareBenchmark implements Callable<Integer> {
             split = ",",
             description =
                     "The other cluster's control plane and database, if they run on this machine. Also compares their"
-                            + " resident memory after the loads.")
+                            + " processor time for each request, and their resident memory after the loads.")
     private List<Long> processes = List.of();
 
     @Option(names = "--nodes", defaultValue = "1", description = "The number of control nodes of Troupe's cluster.")
@@ -69,6 +69,12 @@ final class CompareBenchmark implements Callable<Integer> {
             warmClient(count, callers);
             try (BenchCluster cluster = target.open(nodes);
                     ComparedCluster ours = new ComparedCluster(cluster.kubeconfig(), callers)) {
+                if (!processes.isEmpty()) {
+                    other.runsIn(processes);
+                    ours.runsIn(cluster.allProcesses().stream()
+                            .flatMap(node -> node.parts().keySet().stream())
+                            .toList());
+                }
                 String load = "compare n=" + count + " c=" + callers;
                 compare(load + " first", 1, ours, other, each -> each.requests(count));
                 compare(load, rounds, ours, other, each -> each.requests(count));
@@ -77,7 +83,7 @@ final class CompareBenchmark implements Callable<Integer> {
                     compare("compare pods=" + pods, SCHEDULING_ROUNDS, ours, other, each -> each.schedule(pods));
                 }
                 if (!processes.isEmpty()) {
-                    compareMemory(cluster.processes());
+                    compareMemory(cluster.allProcesses());
                 }
             }
         }
@@ -92,8 +98,11 @@ final class CompareBenchmark implements Callable<Integer> {
     }
 
     /** As {@link MemoryBenchmark} counts it: RSS, except for PostgreSQL. */
-    private void compareMemory(NodeProcesses node) {
-        double ours = (node.residentKib(Part.JVM) + node.proportionalKib(Part.DATABASE)) / KIB_PER_MIB;
+    private void compareMemory(List<NodeProcesses> all) {
+        double ours = all.stream()
+                        .mapToLong(node -> node.residentKib(Part.JVM) + node.proportionalKib(Part.DATABASE))
+                        .sum()
+                / KIB_PER_MIB;
         double others = NodeProcesses.residentKib(processes) / KIB_PER_MIB;
         System.out.println("compare " + new PairedMeasurement(List.of(ours), List.of(others)).line("resident.MiB"));
     }

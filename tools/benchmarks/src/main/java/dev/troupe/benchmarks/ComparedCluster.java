@@ -6,6 +6,7 @@ import dev.troupe.benchmarks.client.Http2Client;
 import dev.troupe.benchmarks.client.Http2Client.Call;
 import dev.troupe.benchmarks.client.Http2Watch;
 import dev.troupe.benchmarks.measure.Latencies;
+import dev.troupe.benchmarks.measure.NodeProcesses;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.function.IntFunction;
 final class ComparedCluster implements AutoCloseable {
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String NODES = "/api/v1/nodes";
+    private static final int ALONE = 100;
     private static final int WATCHED = 1000;
     private static final int WATCH_CALLERS = 16;
     private static final int LISTED = 2000;
@@ -46,6 +48,7 @@ final class ComparedCluster implements AutoCloseable {
     private final ApiClient setup;
     private final Http2Client client;
     private final int callers;
+    private List<Long> processes = List.of();
     private boolean hasNodes;
 
     ComparedCluster(Path kubeconfig, int callers) throws IOException, InterruptedException {
@@ -61,14 +64,25 @@ final class ComparedCluster implements AutoCloseable {
         return figures;
     }
 
-    /** Creates, reads, patches and deletes that many ConfigMaps. */
+    /** From now on it also measures the processor time of these. */
+    void runsIn(List<Long> pids) {
+        processes = pids;
+    }
+
+    /** Creates, reads, patches and deletes that many ConfigMaps, and then creates some with one caller. */
     void requests(int count) throws IOException, InterruptedException {
         String prefix = Objects.prefix();
         String path = maps + '/' + prefix;
-        rate("create/s", count, i -> createMap(prefix + i));
-        rate("get/s", count, i -> new Call(HttpMethod.GET, path + i, ""));
-        rate("patch/s", count, i -> new Call(HttpMethod.PATCH, path + i, "{\"data\":{\"more\":\"v\"}}"));
-        rate("delete/s", count, i -> new Call(HttpMethod.DELETE, path + i, ""));
+        rate("create", count, i -> createMap(prefix + i));
+        rate("get", count, i -> new Call(HttpMethod.GET, path + i, ""));
+        rate("patch", count, i -> new Call(HttpMethod.PATCH, path + i, "{\"data\":{\"more\":\"v\"}}"));
+        rate("delete", count, i -> new Call(HttpMethod.DELETE, path + i, ""));
+        add(
+                "create.alone.p50.ms",
+                client.run(ALONE, 1, i -> createMap(prefix + (count + i)))
+                        .latencies()
+                        .percentileMillis(0.5));
+        client.run(ALONE, callers, i -> new Call(HttpMethod.DELETE, path + (count + i), ""));
     }
 
     /** Measures the time from a create to its event, and that of a list. */
@@ -133,7 +147,11 @@ final class ComparedCluster implements AutoCloseable {
     }
 
     private void rate(String figure, int count, IntFunction<Call> calls) throws IOException, InterruptedException {
-        add(figure, client.run(count, callers, calls).rate());
+        double before = NodeProcesses.cpuMillis(processes);
+        add(figure + "/s", client.run(count, callers, calls).rate());
+        if (!processes.isEmpty()) {
+            add(figure + ".cpu.ms", (NodeProcesses.cpuMillis(processes) - before) / count);
+        }
     }
 
     private void add(String figure, double value) {

@@ -237,8 +237,14 @@ public final class BenchCluster implements AutoCloseable {
 
     /** The current processes of the node. */
     public NodeProcesses processes() {
-        LocalCluster.NodeStatus node = cluster.nodes().getFirst();
-        return NodeProcesses.find(node.pid(), directory.data(node.name()));
+        return allProcesses().getFirst();
+    }
+
+    /** Those of each node. */
+    public List<NodeProcesses> allProcesses() {
+        return cluster.nodes().stream()
+                .map(node -> NodeProcesses.find(node.pid(), directory.data(node.name())))
+                .toList();
     }
 
     /** The address of the first node. */

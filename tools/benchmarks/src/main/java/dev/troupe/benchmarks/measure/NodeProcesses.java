@@ -68,8 +68,13 @@ public record NodeProcesses(Map<Long, Part> parts) {
 
     /** Processor time that a part has used since it started, in milliseconds; of the processes that still run. */
     public double cpuMillis(Part part) {
+        return cpuMillis(pids(part));
+    }
+
+    /** The same for any processes. */
+    public static double cpuMillis(List<Long> pids) {
         double sum = 0;
-        for (long pid : pids(part)) {
+        for (long pid : pids) {
             try {
                 String stat = Files.readString(PROC.resolve(Long.toString(pid)).resolve("stat"));
                 String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
