@@ -59,6 +59,7 @@ public final class TrainRunCommand implements Callable<Integer> {
         workload.pods();
         second.stop();
         workload.scheduling();
+        TrainingLog.run(directory, directory.resolve("train-1/node"));
         TrainingClasses.load(directory);
         node.stop();
         return 0;
@@ -114,7 +115,7 @@ public final class TrainRunCommand implements Callable<Integer> {
         settings.put("pekko.coordinated-shutdown.exit-jvm", "off");
         // Both nodes are in this JVM: silence only means that the machine is busy.
         settings.put("pekko.cluster.failure-detector.acceptable-heartbeat-pause", "1h");
-        // The second node uses the first one's database as an external one, so that the cache gets no classes of Raft.
+        // The second node uses the first one's database as an external one, which needs no elections.
         Config usual = ConfigFactory.load().getConfig("pekko.cluster");
         for (String path : List.of("failure-detector.implementation-class", "downing-provider-class")) {
             settings.put("troupe.cluster.with-embedded-database.pekko.cluster." + path, usual.getString(path));

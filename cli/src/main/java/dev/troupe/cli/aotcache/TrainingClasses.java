@@ -11,7 +11,6 @@ import dev.troupe.node.csi.PluginRegistry;
 import dev.troupe.node.device.DevicePlugins;
 import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.podresources.PodResourcesSocket;
-import dev.troupe.persistence.replication.Replication;
 import dev.troupe.service.bgp.BgpSpeaker;
 import dev.troupe.service.gateway.GatewayProxy;
 import dev.troupe.service.ingress.IngressProxy;
@@ -44,7 +43,6 @@ final class TrainingClasses {
             CustomSchema.class,
             KubernetesFunctions.class,
             PluginRegistry.class,
-            Replication.class,
             DynamicResources.class,
             DevicePlugins.class,
             PodResourcesSocket.class,
