@@ -167,3 +167,24 @@
   right: "comparePorts(service(owner), GRACE, queue);"
   wrong: ""
   breaks: "the declared state is reached"
+
+- name: a lease stays short on a slow node
+  simulator: members
+  file: cluster/src/main/java/dev/troupe/cluster/failover/EntityLease.java
+  right: "group.stretch().of(scale.millis(DURATION_MILLIS))"
+  wrong: "scale.millis(DURATION_MILLIS)"
+  breaks: "a slow node keeps its lease"
+
+- name: a full queue counts as a broken link
+  simulator: members
+  file: cluster/src/main/java/dev/troupe/cluster/failover/MemberDowning.java
+  right: "STALLED_GOSSIP_MILLIS = 20_000"
+  wrong: "STALLED_GOSSIP_MILLIS = 5000"
+  breaks: "overload restarts no member"
+
+- name: a slow node gets no more time than a paused one
+  simulator: members
+  file: cluster/src/main/java/dev/troupe/cluster/failover/MachineProbes.java
+  right: "Math.max(deserved, stretch.factor())"
+  wrong: "1.0"
+  breaks: "overload restarts no member"

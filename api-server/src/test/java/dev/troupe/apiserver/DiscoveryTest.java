@@ -155,7 +155,8 @@ final class DiscoveryTest {
     void reportsHealth() throws Exception {
         assertThat(server.get("/healthz").body()).isEqualTo("ok");
         assertThat(server.get("/readyz?verbose").body())
-                .isEqualTo("[+]ping ok\n[+]journal ok\n[+]scheduler ok\nreadyz check passed\n");
+                .startsWith("[+]ping ok\n[+]journal ok\n[+]scheduler ok\n[+]log ok\n")
+                .endsWith("[+]autoregister-completion ok\nreadyz check passed\n");
         assertThat(server.get("/readyz/journal").body()).isEqualTo("ok");
         assertThat(server.get("/readyz/nosuch").statusCode()).isEqualTo(404);
         server.health.put("journal", Optional.of("on purpose, for a test"));
@@ -163,11 +164,12 @@ final class DiscoveryTest {
             HttpResponse<String> failing = server.get("/readyz");
             assertThat(failing.statusCode()).isEqualTo(500);
             assertThat(failing.body())
-                    .isEqualTo(
-                            "[+]ping ok\n[-]journal failed: reason withheld\n[+]scheduler ok\nreadyz check failed\n");
+                    .startsWith("[+]ping ok\n[-]journal failed: reason withheld\n[+]scheduler ok\n[+]log ok\n")
+                    .endsWith("[+]autoregister-completion ok\nreadyz check failed\n");
             assertThat(server.get("/livez/journal").statusCode()).isEqualTo(500);
             assertThat(server.get("/readyz?verbose&exclude=journal").body())
-                    .isEqualTo("[+]ping ok\n[+]journal excluded: ok\n[+]scheduler ok\nreadyz check passed\n");
+                    .startsWith("[+]ping ok\n[+]journal excluded: ok\n[+]scheduler ok\n[+]log ok\n")
+                    .endsWith("[+]autoregister-completion ok\nreadyz check passed\n");
         } finally {
             server.health.remove("journal");
         }

@@ -47,6 +47,9 @@ final class EntityRequest {
     /** How often a message without an answer is sent again. Some clients give up after three seconds. */
     private static final Duration ATTEMPT = Duration.ofMillis(500);
 
+    /** While no node is lost, the pauses double up to this one: the entity is probably busy, and each copy adds to its load. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
+
     /** The count of messages after an only one was answered. */
     private static final int NO_FURTHER_MESSAGE = Integer.MIN_VALUE;
 
@@ -72,6 +75,7 @@ final class EntityRequest {
 
     private boolean ended;
     private volatile @Nullable Cancellable next;
+    private volatile Instant quietUntil = Instant.MIN;
     private volatile boolean wasUnsure;
     private volatile boolean foundUnchanged;
 
@@ -139,6 +143,9 @@ final class EntityRequest {
         if (attempt.plus(SHORTEST_WAIT).compareTo(left) < 0) {
             sendAfter(attempt);
         }
+        if (!isDue()) {
+            return;
+        }
         if (request == null) {
             ask(ObjectCommand.Read::new, this::answered);
         } else if (number > 1
@@ -148,6 +155,17 @@ final class EntityRequest {
         } else {
             write(request);
         }
+    }
+
+    private boolean isDue() {
+        Instant now = clock.instant();
+        if (now.isBefore(quietUntil) && !start.nodeLost().getAsBoolean()) {
+            return false;
+        }
+        Duration waited = began.until(now);
+        quietUntil = now.plus(waited.compareTo(LONGEST_PAUSE) < 0 ? waited : LONGEST_PAUSE)
+                .minus(ATTEMPT.dividedBy(2));
+        return true;
     }
 
     private void write(WriteRequest write) {
@@ -233,6 +251,7 @@ final class EntityRequest {
             result.completeExceptionally(unanswered(failure));
         } else if (reply instanceof ObjectCommand.Unsure && mayAskAgain()) {
             wasUnsure = true;
+            quietUntil = Instant.MIN;
             sendAfter(PAUSE);
         } else if (reply instanceof ObjectCommand.Unsure && endsInDoubt()) {
             result.completeExceptionally(withoutLease(lease, NO_LEASE + doubt()));

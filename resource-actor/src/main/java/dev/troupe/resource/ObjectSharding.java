@@ -132,6 +132,11 @@ public final class ObjectSharding implements ObjectClient {
         region(key).tell(new ShardingEnvelope<>(key.path(), ObjectCommand.Wake.INSTANCE));
     }
 
+    /** Whether {@link #get} would need no message. */
+    public boolean isAtHand(ResourceKey key) {
+        return host.readable().find(key) != null;
+    }
+
     @Override
     public CompletionStage<StoredObject> get(ResourceKey key) {
         StoredObject local = host.readable().find(key);

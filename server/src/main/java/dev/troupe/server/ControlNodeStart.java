@@ -13,13 +13,14 @@ import dev.troupe.backup.Backups;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.join.JoiningSettings;
+import dev.troupe.cluster.lease.LeaseQuestions;
+import dev.troupe.cluster.lease.LocalLeaseService;
 import dev.troupe.cluster.lease.RestartGraces;
 import dev.troupe.cluster.lease.Voters;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.KubeletServer;
-import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.DataDirectory;
 import dev.troupe.persistence.replication.JournalGroup;
@@ -30,7 +31,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.JournalIdentity;
 import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.time.BackOff;
@@ -104,7 +104,7 @@ final class ControlNodeStart {
             ControlCertificates.Shown certificates,
             Failover failover,
             Runnable leave,
-            NodeLeaseService leases,
+            LocalLeaseService leases,
             ClusterSingletons singletons) {}
 
     /** The parts that run this node's pods. */
@@ -146,8 +146,7 @@ final class ControlNodeStart {
             StartStep.await(shown); // Secrets are encrypted with the CA's key
         }
         ActorSystem<Void> system = startActorSystem();
-        journal.require(JournalIdentity.of(Persistence.get(system).feed()));
-        ObjectLayer layer = ObjectLayer.start(system, config, node, network, users, clock);
+        ObjectLayer layer = ObjectLayer.start(system, config, node, journal, network, users, clock);
         Succession succession = new Succession(
                 node.successorFile(), layer.feed()::head, () -> ControlNodeStop.giveWay(system, sharedAddress));
         succession.requireNone(StartStep.await(atEndpoint));
@@ -194,10 +193,10 @@ final class ControlNodeStart {
         return system;
     }
 
-    /** By these roles other members know that this one honours a restart grace, votes in batches and ships backups. */
+    /** By these roles other members know how this one votes, and that it honours a restart grace and ships backups. */
     private Config withRoles() {
         List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
-        roles.addAll(List.of(RestartGraces.ROLE, Voters.BATCH_ROLE));
+        roles.addAll(List.of(RestartGraces.ROLE, Voters.BATCH_ROLE, LeaseQuestions.ROLE));
         backups.place().ifPresent(_ -> roles.add(Backups.ROLE));
         return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
     }
@@ -213,7 +212,7 @@ final class ControlNodeStart {
         } else {
             failover.join(group);
         }
-        NodeLeaseService leases =
+        LocalLeaseService leases =
                 NodeLeaseSetup.start(system, config, node.name(), layer.lease(), layer.controllers(), failover);
         if (group != null) {
             group.serving();
@@ -267,7 +266,7 @@ final class ControlNodeStart {
                 pki,
                 access.tokens(),
                 access.accounts().documents(),
-                layer.objects(),
+                layer.forClients(),
                 layer.feed(),
                 access.roles(),
                 layer.hooks(),
@@ -277,6 +276,7 @@ final class ControlNodeStart {
                 joining.admission(pki, layer, member.failover(), clock),
                 member.leases(),
                 NodeHealthChecks.of(
+                        system,
                         layer.persistence(),
                         layer.objects(),
                         layer.lease(),
@@ -317,7 +317,7 @@ final class ControlNodeStart {
                 sharedAddress,
                 node.address(),
                 () -> !succession.hasGivenWay() && layer.lease().valid(),
-                member.failover(),
+                member.leases(),
                 () -> api.drain(sharedAddress));
         URI server = Authority.https(node.address(), api.port());
         Supplier<RestClient> clients =

@@ -8,7 +8,6 @@ import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The health checks of a control node: one for every part of the system, by name. */
 final class NodeHealthChecks {
@@ -29,6 +30,7 @@ final class NodeHealthChecks {
     private NodeHealthChecks() {}
 
     static HealthChecks of(
+            ActorSystem<?> system,
             Persistence persistence,
             ObjectClient objects,
             NodeLease lease,
@@ -52,11 +54,10 @@ final class NodeHealthChecks {
                 () -> trouble(persistence.feed().catchUp(), "this node does not receive the commits of the others"));
         readiness.put("entities", () -> trouble(objects.get(ANY), "the entity of " + ANY + " does not answer"));
         readiness.putAll(services.checks());
-        Map<String, String> otherNames = new HashMap<>(ClusterSingletons.FORMER_NAMES);
-        // Monitoring that is made for Kubernetes asks for these.
-        otherNames.put("etcd", "database");
-        otherNames.put("etcd-readiness", "database");
-        return new HealthChecks(always, readiness, otherNames);
+        readiness.put(
+                "shutdown",
+                () -> CoordinatedShutdown.get(system).getShutdownReason().map(why -> "this node stops: " + why));
+        return new HealthChecks(always, readiness, ClusterSingletons.FORMER_NAMES);
     }
 
     /** Waits for any reply; empty if one comes in time, otherwise {@code trouble} and the reason. */

@@ -3,6 +3,7 @@ package dev.troupe.server;
 import com.typesafe.config.Config;
 import dev.troupe.api.StopAfter;
 import dev.troupe.cluster.failover.Failover;
+import dev.troupe.cluster.lease.LeaseQuestions;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.LocalLeaseService;
 import dev.troupe.cluster.lease.LocalVote;
@@ -16,7 +17,6 @@ import dev.troupe.cluster.nodelifecycle.NodeLifecycleController;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.node.LocalNodeLease;
-import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class NodeLeaseSetup {
     private static final long POLL_NANOS = 2_000_000;
 
     /** Returns when this node has its lease, without which it answers nothing; the result renews workers' leases. */
-    static NodeLeaseService start(
+    static LocalLeaseService start(
             ActorSystem<?> system,
             Config config,
             String node,
@@ -51,13 +51,15 @@ final class NodeLeaseSetup {
         WorkerHeartbeats workers = new WorkerHeartbeats(System::nanoTime);
         LocalVote vote = new LocalVote(settings, workers, System::nanoTime, context.clock());
         Voters voters = new Voters(Cluster.get(system), failover);
+        LeaseQuestions questions = new LeaseQuestions(voters, vote);
+        failover.replicated().thenAccept(questions::open);
         // On threads of their own: behind all the requests of a busy node, renewals would come too late.
         Props own = DispatcherSelector.fromConfig("troupe.lease.dispatcher");
         spawn(system, "lease-registry", NodeLeaseVoter.create(voters, vote), own);
         ActorRef<NodeLeaseRenewer.Command> renewer = spawn(
                 system,
                 "node-lease-renewer",
-                NodeLeaseRenewer.create(node, lease, settings, voters, left -> watchdog.renewed(lease)),
+                NodeLeaseRenewer.create(node, lease, settings, voters, questions, left -> watchdog.renewed(lease)),
                 own);
         spawn(
                 system,

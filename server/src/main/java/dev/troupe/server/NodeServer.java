@@ -5,8 +5,8 @@ import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.node.chaos.ChaosSettings;
 import dev.troupe.node.chaos.CrashHold;
-import dev.troupe.server.jvm.CollectorPriority;
 import dev.troupe.server.jvm.OldGeneration;
+import dev.troupe.server.jvm.VitalThreads;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class NodeServer {
         new CrashHold(NodeConfig.from(config).run())
                 .await(ChaosSettings.from(config).longestFault());
         AddressCheck.require(NodeConfig.from(config).address());
-        CollectorPriority.raise();
+        VitalThreads.prefer();
         OldGeneration.keepSmall();
         if (config.getStringList("pekko.cluster.roles").contains(ClusterFormation.CONTROL_ROLE)) {
             start(config, database);

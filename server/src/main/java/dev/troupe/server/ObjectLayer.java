@@ -12,11 +12,13 @@ import dev.troupe.authentication.Tokens;
 import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberRemoval;
 import dev.troupe.controller.CountingClient;
+import dev.troupe.controller.LimitedWrites;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.JournalIdentity;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.network.ClusterNetworkSource;
@@ -24,6 +26,7 @@ import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.resource.ObjectSharding;
+import dev.troupe.resource.ReplicaReads;
 import dev.troupe.resource.custom.CustomKinds;
 import dev.troupe.resource.event.ObjectEventRecorder;
 import dev.troupe.resource.quota.QuotaCharges;
@@ -44,10 +47,10 @@ import org.slf4j.LoggerFactory;
  * The entities of a control node, and the way of a write to them:
  *
  * <pre>
- *   a controller ─► ComponentAuthorizer ─► CountingClient ─► AdmissionChain ─┐
- *   the API server, after its own authorization and admission ───────────────┤
- *                                                                            ▼
- *      ObjectEntity ◄─ ObjectSharding ◄─ MemberRemoval ◄─ TokenRequests ◄─ QuotaClient
+ *   a controller ─► ComponentAuthorizer ─► CountingClient ─► AdmissionChain ─► LimitedWrites ─┐
+ *   the API server, after its own authorization and admission ─► ReplicaReads ────────────────┤
+ *                                                                                             ▼
+ *                       ObjectEntity ◄─ ObjectSharding ◄─ MemberRemoval ◄─ TokenRequests ◄─ QuotaClient
  * </pre>
  *
  * @param objects the way from {@link QuotaClient} on
@@ -83,6 +86,7 @@ record ObjectLayer(
             ActorSystem<?> system,
             Config config,
             NodeConfig node,
+            ExpectedJournal journal,
             FollowedNetwork network,
             Tokens users,
             InstantSource clock)
@@ -91,6 +95,7 @@ record ObjectLayer(
         EntityLease entityLease = new EntityLease(lease);
         Persistence persistence = Persistence.get(system);
         ChangeFeed feed = persistence.feed();
+        journal.require(JournalIdentity.of(feed));
         LOG.info("journal loaded up to revision {}", feed.head());
         network.follow(feed);
         Kinds kinds = CustomKinds.with(feed);
@@ -113,10 +118,11 @@ record ObjectLayer(
         QuotaCharges quotas = new QuotaCharges(system, clock);
         ObjectClient objects = new QuotaClient(stored(entities, persistence, access), feed, kinds, quotas);
         ComponentAuthorizer authorizer = new ComponentAuthorizer(access.roles(), feed, clock);
+        ObjectClient limited = new LimitedWrites(objects, clock);
         EventRecorder events =
-                new ObjectEventRecorder(authorizer.check(objects, EventRecorder.NONE), clock, node.name());
+                new ObjectEventRecorder(authorizer.check(limited, EventRecorder.NONE), clock, node.name());
         HookTable hooks = AdmissionChain.hooks(objects, feed, kinds, access.authorizer());
-        ObjectClient admitted = admitted(objects, feed, kinds, config, hooks, clock);
+        ObjectClient admitted = admitted(limited, feed, kinds, config, hooks, clock);
         context.complete(authorizer.context(new CountingClient(admitted), events));
         return new ObjectLayer(
                 persistence,
@@ -170,5 +176,10 @@ record ObjectLayer(
 
     ChangeFeed feed() {
         return persistence.feed();
+    }
+
+    /** A new way for the API server. */
+    ObjectClient forClients() {
+        return new ReplicaReads(objects, feed(), key -> persistence.group().isPresent() && !entities.isAtHand(key));
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  *
  * @param always checks of all health endpoints: components without which this node cannot work
  * @param readiness additional checks of {@code /readyz}: conditions that may need action elsewhere, or time
- * @param formerNames previous names of checks and those of Kubernetes, with their current ones; both are accepted
+ * @param formerNames previous names of checks, with their current ones; both are accepted
  */
 public record HealthChecks(
         Map<String, Supplier<Optional<String>>> always,

@@ -4,7 +4,9 @@ import dev.troupe.api.Failures;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.HealthMetrics;
 import dev.troupe.httpserver.Query;
+import dev.troupe.protocol.node.KubernetesChecks;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +36,8 @@ public final class HealthHandler {
     private final HealthMetrics metrics = new HealthMetrics();
 
     public HealthHandler(HealthChecks checks) {
-        formerNames = checks.formerNames();
+        formerNames = KubernetesChecks.names(true);
+        formerNames.putAll(checks.formerNames());
         always.put("ping", Optional::empty);
         always.putAll(checks.always());
         ready.putAll(always);
@@ -77,16 +80,17 @@ public final class HealthHandler {
         StringBuilder report = new StringBuilder();
         boolean healthy = true;
         Map<String, Optional<String>> reasons = reasons(endpoint, excluded);
-        for (String name : checks(endpoint).keySet()) {
-            if (excluded.remove(name)) {
+        for (String name : reported(endpoint)) {
+            if (excluded.contains(present(name))) {
                 report.append("[+]").append(name).append(" excluded: ok\n");
-            } else if (reasons.getOrDefault(name, Optional.empty()).isEmpty()) {
+            } else if (reasons.getOrDefault(present(name), Optional.empty()).isEmpty()) {
                 report.append("[+]").append(name).append(" ok\n");
             } else {
                 healthy = false;
                 report.append("[-]").append(name).append(" failed: reason withheld\n");
             }
         }
+        excluded.removeAll(checks(endpoint).keySet());
         if (!excluded.isEmpty()) {
             String names = new TreeSet<>(excluded)
                     .stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
@@ -98,6 +102,13 @@ public final class HealthHandler {
             return Answer.text(500, report + endpoint + " check failed\n");
         }
         return query.has("verbose") ? Answer.text(200, report + endpoint + " check passed\n") : Answer.text(200, "ok");
+    }
+
+    private List<String> reported(String endpoint) {
+        List<String> names = new ArrayList<>(checks(endpoint).keySet());
+        names.addAll(KubernetesChecks.names(endpoint.equals(READYZ)).keySet());
+        names.removeIf(name -> !checks(endpoint).containsKey(present(name)));
+        return names;
     }
 
     /** Runs the checks that are not excluded concurrently. */

@@ -32,6 +32,13 @@ public final class NodeIdentity {
     /** The group of nodes that serve the API; they have access to the pods of any node. */
     public static final String CONTROL_NODES = "troupe:control-nodes";
 
+    /**
+     * The ciphers between control nodes, the preferred one first. A JVM uses the processor's AES instructions only in optimized code,
+     * which a node with one core never has. Without them AES is so slow that a large message holds heartbeats back.
+     */
+    public static final List<String> SUITES =
+            List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
+
     /** The prefix of the user names of nodes. */
     public static final String USER_PREFIX = "system:node:";
 

@@ -2,6 +2,7 @@ package dev.troupe.cli.client;
 
 import dev.troupe.api.Failures;
 import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.node.KubernetesChecks;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -38,6 +39,9 @@ public record Readiness(List<String> ok, List<String> failing, String trouble) {
         List<String> failing = new ArrayList<>();
         for (String line : report.lines().toList()) {
             String part = line.replaceFirst("^\\[.]", "").replaceFirst(" .*", "");
+            if (KubernetesChecks.has(part)) {
+                continue;
+            }
             if (line.startsWith(OK)) {
                 ok.add(part);
             } else if (line.startsWith(FAILING)) {

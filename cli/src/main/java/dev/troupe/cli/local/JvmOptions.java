@@ -2,6 +2,7 @@ package dev.troupe.cli.local;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.troupe.host.process.Installation;
+import dev.troupe.server.jvm.VitalThreads;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,7 @@ public final class JvmOptions {
         long heap = Long.getLong(HEAP, mostHeapMebibytes(machineMemory(), nodes));
         List<String> options = common(home);
         options.addAll(sized(Runtime.getRuntime().availableProcessors() / nodes, heap));
+        options.addAll(VitalThreads.JVM_OPTIONS);
         Path cache = cache(home);
         if (Files.exists(cache)) {
             options.addAll(LATE_OPTIMIZATION);

@@ -9,6 +9,7 @@ final class ReadinessTest {
     void tellsPartsThatWorkFromThoseThatDoNot() {
         Readiness readiness = Readiness.read("""
                 [+]ping ok
+                [+]poststarthook/bootstrap-controller ok
                 [-]scheduler failed: reason withheld
                 [+]node-agent ok
                 readyz check failed

@@ -2,28 +2,41 @@ package dev.troupe.cluster.failover;
 
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.TimeoutStretch;
 import dev.troupe.persistence.replication.Topic;
 import dev.troupe.persistence.replication.plan.Roles;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.node.NodeLease;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.LoggerFactory;
 
 /**
  * The lease under which this node's entities answer. With a replicated journal it lasts 1.5 s, so that others can take over
- * soon; pods do not depend on it. Otherwise it is the node's lease.
+ * soon, and up to 4.5 s while renewals are slow; pods do not depend on it. Otherwise it is the node's lease.
  */
 public final class EntityLease implements NodeLease {
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(EntityLease.class), "entity-lease");
+
     static final long DURATION_MILLIS = 1500;
+    static final long LONGEST_MILLIS = DURATION_MILLIS * TimeoutStretch.LARGEST;
     public static final long RENEW_MILLIS = 250;
+
+    /** The part of a lease that may pass until its renewal is granted. If more does, leases get longer. */
+    private static final long USUAL_MILLIS = DURATION_MILLIS / 3;
 
     private final LocalNodeLease own;
     private final long created;
     private volatile NodeLease current;
+    private OptionalLong lastGranted = OptionalLong.empty();
 
     /** Create it after the actor system has its port, because the JVM before this one has ended by then. */
     public EntityLease(NodeLease node) {
@@ -74,19 +87,35 @@ public final class EntityLease implements NodeLease {
 
     /** Asks the voters once. */
     public void renew(JournalGroup group, long uid, TimeoutScale scale) {
-        Duration duration = scale.millis(DURATION_MILLIS);
+        Duration duration = group.stretch().of(scale.millis(DURATION_MILLIS));
         long askedAt = own.now();
         long rolesIndex = group.rolesIndex();
         Roles roles = group.roles();
         Predicate<Map<String, EntityLeaseVoter.Vote>> granted = votes -> EntityLeaseVoter.grant(votes, roles);
         EntityLeaseVoter.Renewal renewal = new EntityLeaseVoter.Renewal(uid, duration.toMillis(), rolesIndex);
         group.questions()
-                .askAll(roles.electorate(), EntityLeaseVoter.RENEW, renewal, duration, granted)
+                .askAll(roles.electorate(), EntityLeaseVoter.RENEW, renewal, scale.millis(LONGEST_MILLIS), granted)
                 .thenAccept(votes -> {
                     if (granted.test(votes)) {
-                        own.extendTo(askedAt + duration.toNanos());
+                        boolean whole = votes.values().stream().allMatch(EntityLeaseVoter.Vote::stretches);
+                        group.stretch().measured(renewed(askedAt), scale.nanos(USUAL_MILLIS));
+                        own.extendTo(askedAt + (whole ? duration.toNanos() : scale.nanos(DURATION_MILLIS)));
                         ownOnly();
                     }
                 });
+    }
+
+    /** Returns how much of the last renewal has passed. */
+    private synchronized long renewed(long askedAt) {
+        long last = lastGranted.orElse(askedAt);
+        if (lastGranted.isPresent() && !own.valid()) {
+            FAILURES.warn(
+                    "renew",
+                    "the lease of this node's objects in time",
+                    "it had ended " + TimeUnit.NANOSECONDS.toMillis(own.expiredNanos())
+                            + " ms before a majority answered");
+        }
+        lastGranted = OptionalLong.of(askedAt - last > 0 ? askedAt : last);
+        return own.now() - last;
     }
 }

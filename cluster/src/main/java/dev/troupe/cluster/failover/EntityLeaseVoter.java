@@ -42,6 +42,10 @@ final class EntityLeaseVoter {
     private long epoch = -1;
     private long latestEnd;
     private long notBefore;
+    private long askedAt;
+
+    /** Since when requests have arrived without a break, which those of this member do unless it is late itself. */
+    private long listensSince;
 
     /**
      * A request of the JVM with this actor system.
@@ -54,8 +58,17 @@ final class EntityLeaseVoter {
     /** The JVM with this actor system. */
     record Holder(long uid) {}
 
-    /** @param laterRoles those of a voter whose log has later ones than a {@link Renewal} names */
-    record Vote(boolean yes, @Nullable Roles laterRoles) {
+    /**
+     * A voter's answer.
+     *
+     * @param laterRoles those of a voter whose log has later ones than a {@link Renewal} names
+     * @param stretches false from earlier versions, which wait only for a lease of the usual length after their restart
+     */
+    record Vote(boolean yes, @Nullable Roles laterRoles, boolean stretches) {
+        Vote(boolean yes, @Nullable Roles laterRoles) {
+            this(yes, laterRoles, true);
+        }
+
         Vote(boolean yes) {
             this(yes, null);
         }
@@ -75,7 +88,9 @@ final class EntityLeaseVoter {
         this.scale = scale;
         this.nanoTime = nanoTime;
         this.started = started;
-        this.latestEnd = started + scale.nanos(EntityLease.DURATION_MILLIS);
+        this.askedAt = nanoTime.getAsLong();
+        this.listensSince = askedAt;
+        this.latestEnd = started + scale.nanos(EntityLease.LONGEST_MILLIS);
     }
 
     void answer(JournalGroup group) {
@@ -91,17 +106,26 @@ final class EntityLeaseVoter {
     synchronized Vote renew(Renewal renewal) {
         GroupState group = state.get();
         long now = nanoTime.getAsLong();
+        if (isLongAgo(askedAt)) {
+            listensSince = now;
+        }
+        askedAt = now;
         if (group.epoch() != epoch) {
             // A new gossip cluster knows nothing of the last one's members, and would not wait for their leases.
             epoch = group.epoch();
             notBefore = latestEnd + scale.nanos(MARGIN_MILLIS);
         }
-        if (now - notBefore < 0 || revoked.contains(renewal.uid()) || !group.admits(renewal.uid())) {
+        if (now - notBefore < 0) {
+            listensSince = now;
+            return new Vote(false);
+        }
+        if (revoked.contains(renewal.uid()) || !group.admits(renewal.uid())) {
             return new Vote(false);
         }
         long end = now + TimeUnit.MILLISECONDS.toNanos(renewal.millis());
         latestEnd = end - latestEnd > 0 ? end : latestEnd;
-        if (renewals.put(renewal.uid(), new Renewed(now, end)) == null) {
+        long earlier = last(new Holder(renewal.uid())).end();
+        if (renewals.put(renewal.uid(), new Renewed(now, end - earlier > 0 ? end : earlier)) == null) {
             renewals.entrySet()
                     .removeIf(old ->
                             !group.admits(old.getKey()) && now - old.getValue().end() > 0);
@@ -116,13 +140,20 @@ final class EntityLeaseVoter {
         return new Remainder(Math.max(0, Math.ceilDiv(left, TimeUnit.MILLISECONDS.toNanos(1))));
     }
 
+    /** A voter that has just started, or that was late itself, has not listened for long enough to say so. */
     synchronized Vote isSilent(Holder holder) {
-        return new Vote(nanoTime.getAsLong() - last(holder).at() >= scale.nanos(MachineProbes.SILENT_MILLIS));
+        Renewed last = last(holder);
+        boolean halfOver = nanoTime.getAsLong() - last.at() >= (last.end() - last.at()) / 2;
+        return new Vote(halfOver && isLongAgo(listensSince) && !isLongAgo(askedAt));
+    }
+
+    private boolean isLongAgo(long nanos) {
+        return nanoTime.getAsLong() - nanos >= scale.nanos(MachineProbes.SILENT_MILLIS);
     }
 
     private Renewed last(Holder holder) {
         return renewals.getOrDefault(
-                holder.uid(), new Renewed(started, started + scale.nanos(EntityLease.DURATION_MILLIS)));
+                holder.uid(), new Renewed(started, started + scale.nanos(EntityLease.LONGEST_MILLIS)));
     }
 
     /** A holder that has missed two changes of the voters could otherwise find a majority that no revocation reaches. */

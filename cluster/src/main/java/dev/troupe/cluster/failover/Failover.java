@@ -43,6 +43,7 @@ public final class Failover implements Electorate {
     private final TimeoutScale scale;
     private final MachineProbes probes;
     private final long uid;
+    private final CompletableFuture<JournalGroup> replicated = new CompletableFuture<>();
 
     public Failover(ActorSystem<?> system, Persistence persistence, EntityLease lease) {
         this.system = system;
@@ -63,6 +64,11 @@ public final class Failover implements Electorate {
 
     public MachineProbes probes() {
         return probes;
+    }
+
+    /** Completes when this node is a member of a replicated journal. */
+    public CompletionStage<JournalGroup> replicated() {
+        return replicated;
     }
 
     /** Whether the journal is replicated now. */
@@ -93,9 +99,11 @@ public final class Failover implements Electorate {
     }
 
     private ReplicatedFormation start(JournalGroup group) {
+        probes.follow(group.stretch());
         lease.vote(group, scale);
         spawn("entity-lease-renewer", lease.renewer(group, uid, scale));
         spawn("member-downing", MemberDowning.create(group, lease, scale));
+        replicated.complete(group);
         return new ReplicatedFormation(Cluster.get(system), group, scale);
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.cluster.failover;
 
 import dev.troupe.api.Failures;
 import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.TimeoutStretch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -46,6 +47,7 @@ public final class MachineProbes {
     private final Function<InetSocketAddress, CompletionStage<Reply>> probe;
     private final Map<InetSocketAddress, Machine> silent = new HashMap<>();
     private final Map<InetSocketAddress, Long> wronglySuspectedAt = new HashMap<>();
+    private volatile TimeoutStretch stretch;
 
     /** The result of a probe. */
     public enum Reply {
@@ -73,6 +75,7 @@ public final class MachineProbes {
         this.scale = scale;
         this.nanoTime = nanoTime;
         this.probe = probe;
+        this.stretch = new TimeoutStretch(nanoTime);
     }
 
     /** Creates those of an actor system, before it joins a cluster. */
@@ -113,9 +116,19 @@ public final class MachineProbes {
         return scale.millis(SILENT_MILLIS);
     }
 
-    /** The silence after which a node is given up. */
+    /** From now on a busy JVM gets more time while this node is slow itself. */
+    public void follow(TimeoutStretch measured) {
+        stretch = measured;
+    }
+
+    /** The silence after which a node is given up. A kernel answers under any load. */
     public Duration patience(boolean machineIsGone) {
-        return scale.millis(machineIsGone ? LOST_MILLIS : PAUSED_MILLIS);
+        return machineIsGone ? scale.millis(LOST_MILLIS) : patienceWithJvm(1);
+    }
+
+    /** The silence after which a JVM is given up whose machine answers, if it deserves this many times the usual one. */
+    Duration patienceWithJvm(double deserved) {
+        return scale.millis((long) (PAUSED_MILLIS * Math.max(deserved, stretch.factor())));
     }
 
     long now() {

@@ -5,12 +5,15 @@ import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.TimeoutScale;
 import dev.troupe.persistence.replication.Topic;
 import dev.troupe.persistence.replication.plan.Roles;
+import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.protocol.node.NodeLease;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,14 +34,17 @@ import org.slf4j.LoggerFactory;
  *       tells Pekko. Shards and singletons move at once.
  * </ol>
  *
- * <p>A member that only this node cannot reach is proposed after five seconds, because shards need all links. Without a
- * majority nobody is downed.
+ * <p>A member that only this node cannot reach is proposed after five seconds, because shards need all links. That takes four times
+ * as long if it still answers on the log's port, and this node must have been a full member for twenty seconds. A node that has no
+ * majority, or has not applied the log, proposes nothing.
  */
 public final class MemberDowning {
     private static final Logger LOG = LoggerFactory.getLogger(MemberDowning.class);
     public static final long LOOK_MILLIS = 100;
     private static final long ANSWER_MILLIS = 1000;
     private static final long BROKEN_LINK_MILLIS = 5000;
+    private static final long STALLED_GOSSIP_MILLIS = 20_000;
+    private static final long NEW_MEMBER_MILLIS = 20_000;
 
     private final Gossip gossip;
     private final JournalGroup group;
@@ -51,6 +57,7 @@ public final class MemberDowning {
     private final Map<Long, Long> unavailableSince = new HashMap<>();
     private long lapsed;
     private long leasedSince;
+    private long upSince;
     private Set<String> voters = Set.of();
     private long votersSince;
 
@@ -60,6 +67,7 @@ public final class MemberDowning {
         this.lease = lease;
         this.scale = scale;
         this.leasedSince = group.clock().nanoTime();
+        this.upSince = leasedSince;
     }
 
     static Behavior<Topic.Nothing> create(JournalGroup group, NodeLease lease, TimeoutScale scale) {
@@ -81,6 +89,7 @@ public final class MemberDowning {
             lapsed = lease.lapsedNanos();
             leasedSince = now;
         }
+        upSince = gossip.isUp() ? upSince : now;
         noteVoters();
         work.values().removeIf(CompletableFuture::isDone);
         Set<Long> unavailable = new HashSet<>();
@@ -92,7 +101,7 @@ public final class MemberDowning {
                 unavailable.add(uid);
                 unavailableSince.putIfAbsent(uid, now);
                 if (now - leasedSince >= scale.nanos(EntityLease.DURATION_MILLIS)) {
-                    work.computeIfAbsent(uid, _ -> accuse(member, isLinkBroken(uid, now)));
+                    work.computeIfAbsent(uid, _ -> accuse(member, missedNanos(uid, now)));
                 }
             }
         }
@@ -111,40 +120,62 @@ public final class MemberDowning {
 
     /** After two changes, a majority of the voters may know nothing of a renewal by the former ones. */
     private long millisOfFormerRenewals() {
-        long end = noteVoters() + scale.nanos(EntityLease.DURATION_MILLIS + EntityLeaseVoter.MARGIN_MILLIS);
+        long end = noteVoters() + scale.nanos(EntityLease.LONGEST_MILLIS + EntityLeaseVoter.MARGIN_MILLIS);
         return Math.ceilDiv(end - group.clock().nanoTime(), TimeUnit.MILLISECONDS.toNanos(1));
     }
 
-    /** A node that misses several members waits longer, so that it is downed first itself. */
-    private boolean isLinkBroken(long uid, long now) {
-        long waited = Math.min(now - leasedSince, now - unavailableSince.getOrDefault(uid, now));
-        return gossip.isUp() && waited >= unavailableSince.size() * scale.nanos(BROKEN_LINK_MILLIS);
+    /** How long this node has missed a member, as far as that counts. One that misses several waits longer, and is downed first. */
+    private long missedNanos(long uid, long now) {
+        if (now - upSince < scale.nanos(NEW_MEMBER_MILLIS)) {
+            return 0;
+        }
+        return Math.min(now - leasedSince, now - unavailableSince.getOrDefault(uid, now)) / unavailableSince.size();
     }
 
-    private CompletableFuture<?> accuse(Gossip.Peer member, boolean linkBroken) {
-        long uid = member.uid();
-        Roles roles = group.roles();
-        Set<String> others = roles.electorate();
-        group.state().members().stream().filter(each -> each.uid() == uid).forEach(each -> others.remove(each.id()));
-        Predicate<Map<String, EntityLeaseVoter.Vote>> confirmed =
-                votes -> roles.isMajority(linkBroken ? votes.keySet() : EntityLeaseVoter.agreeing(votes));
-        return group.questions()
-                .askAll(
-                        others,
-                        EntityLeaseVoter.SILENT,
-                        new EntityLeaseVoter.Holder(uid),
-                        scale.millis(ANSWER_MILLIS),
-                        confirmed)
-                .thenCompose(votes -> {
-                    if (!confirmed.test(votes)) {
+    /** The barrier comes first, because a proposal without a leader would have its effect after the link is repaired. */
+    private CompletableFuture<?> accuse(Gossip.Peer member, long missedNanos) {
+        return group.barrier()
+                .thenCompose(_ -> whoMisses(member.uid(), missedNanos))
+                .thenCompose(who -> {
+                    if (who.isEmpty() || gossip.isAvailable(member)) {
                         return CompletableFuture.completedFuture(null);
                     }
-                    LOG.warn(
-                            "{} is down: {} cannot reach it",
-                            member.address(),
-                            linkBroken ? "this node" : "a majority");
-                    return group.propose(new LogCommand.Down(uid)).thenCompose(_ -> retire(member));
+                    LOG.warn("{} is down: {} cannot reach it", member.address(), who.get());
+                    return group.propose(new LogCommand.Down(member.uid())).thenCompose(_ -> retire(member));
+                })
+                .exceptionally(failure -> {
+                    LOG.debug("cannot decide about {} yet: {}", member.address(), Failures.text(failure));
+                    return null;
                 });
+    }
+
+    /** Empty unless the member is to be downed. */
+    private CompletableFuture<Optional<String>> whoMisses(long uid, long missedNanos) {
+        Roles roles = group.roles();
+        List<String> accused = group.state().members().stream()
+                .filter(each -> each.uid() == uid)
+                .map(GroupMember::id)
+                .toList();
+        boolean linkBroken = missedNanos >= scale.nanos(BROKEN_LINK_MILLIS);
+        Set<String> asked = roles.electorate();
+        accused.forEach(linkBroken ? asked::add : asked::remove);
+        Predicate<Map<String, EntityLeaseVoter.Vote>> silent =
+                votes -> roles.isMajority(EntityLeaseVoter.agreeing(votes));
+        return group.questions()
+                .askAll(asked, EntityLeaseVoter.SILENT, new EntityLeaseVoter.Holder(uid), answerTimeout(), silent)
+                .thenApply(votes -> {
+                    if (silent.test(votes)) {
+                        return Optional.of("a majority");
+                    }
+                    Set<String> others = new HashSet<>(votes.keySet());
+                    boolean answers = others.removeAll(accused);
+                    boolean due = answers ? missedNanos >= scale.nanos(STALLED_GOSSIP_MILLIS) : linkBroken;
+                    return Optional.of("this node").filter(_ -> due && roles.isMajority(others));
+                });
+    }
+
+    private Duration answerTimeout() {
+        return group.stretch().of(scale.millis(ANSWER_MILLIS));
     }
 
     /** A member that this node's state does not know may be new, so the state must be up to date. */
@@ -165,7 +196,7 @@ public final class MemberDowning {
         EntityLeaseVoter.Holder holder = new EntityLeaseVoter.Holder(member.uid());
         Predicate<Map<String, EntityLeaseVoter.Remainder>> enough = answers -> roles.isMajority(answers.keySet());
         return group.questions()
-                .askAll(roles.electorate(), EntityLeaseVoter.REVOKE, holder, scale.millis(ANSWER_MILLIS), enough)
+                .askAll(roles.electorate(), EntityLeaseVoter.REVOKE, holder, answerTimeout(), enough)
                 .thenCompose(answers -> {
                     if (!enough.test(answers)) {
                         throw new IllegalStateException("only " + answers.keySet() + " have revoked its lease");

@@ -1,6 +1,7 @@
 package dev.troupe.cluster.failover;
 
 import com.typesafe.config.Config;
+import dev.troupe.persistence.replication.TimeoutStretch;
 import java.net.InetSocketAddress;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.event.EventStream;
@@ -14,13 +15,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>no reply: the machine is lost, after 1.5 s
  *   <li>refused: the JVM has ended
- *   <li>accepted: the JVM is paused or busy, and gets 5 s
+ *   <li>accepted: the JVM is paused or busy, and gets 5 s; up to three times that if its heartbeats or this node's renewals have been late
  * </ul>
  *
  * <p>An observer that was late itself starts to count again. A node that was wrongly given up gets twice the time.
  */
 public final class ProbingFailureDetector implements FailureDetector, FailureDetectorWithAddress {
     private final MachineProbes probes;
+    private final TimeoutStretch lateness;
     private @Nullable InetSocketAddress machine;
     private boolean monitoring;
     private boolean givenUp;
@@ -34,6 +36,7 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
 
     public ProbingFailureDetector(MachineProbes probes) {
         this.probes = probes;
+        this.lateness = new TimeoutStretch(probes::now);
     }
 
     @Override
@@ -53,6 +56,9 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
             if (givenUp) {
                 probes.wronglySuspected(machine);
             }
+        }
+        if (monitoring) {
+            lateness.measured(probes.now() - silentSince, probes.firstProbe().toNanos());
         }
         monitoring = true;
         givenUp = false;
@@ -80,7 +86,9 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
                 case REFUSED -> true;
                 case NONE -> silence >= patience * probes.patience(true).toNanos();
                 case ACCEPTED, PENDING ->
-                    silence >= patience * probes.patience(false).toNanos();
+                    silence
+                            >= probes.patienceWithJvm(Math.max(patience, lateness.factor()))
+                                    .toNanos();
             };
         }
         return !givenUp;

@@ -1,6 +1,7 @@
 package dev.troupe.cluster.lease;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeLeaseService;
 import java.time.Duration;
@@ -11,10 +12,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.Member;
 import org.slf4j.LoggerFactory;
 
 /** Renews workers' leases through this control node's renewer, or by itself if it is the only control node. */
-public final class LocalLeaseService implements NodeLeaseService {
+public final class LocalLeaseService implements NodeLeaseService, MemberReachability {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(LocalLeaseService.class), "node-lease");
 
@@ -87,5 +90,11 @@ public final class LocalLeaseService implements NodeLeaseService {
     @Override
     public Optional<Instant> lastRenewal(String node) {
         return vote.lastAgreed(node);
+    }
+
+    /** Without its lease a member has lost the API's address, although the others may still wait for its JVM. */
+    @Override
+    public boolean isUnreachable(Member member, CurrentClusterState state) {
+        return voters.isUnreachableOr(vote::hasRunOut, member, state);
     }
 }

@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,6 +30,9 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
     /** How long the requests of workers are collected in a large cluster. */
     private static final Duration COLLECT = Duration.ofMillis(40);
 
+    /** How long the leave of a worker waits until its last heartbeat has reached all members. */
+    private static final Duration HEARTBEAT_UNDER_WAY = Duration.ofMillis(300);
+
     /** Keeps a message small, also with the longest names. */
     private static final int LARGEST_BATCH = 200;
 
@@ -35,6 +40,7 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
     private final LocalNodeLease lease;
     private final LeaseSettings settings;
     private final Voters voters;
+    private final LeaseQuestions questions;
     private final LongConsumer renewed;
     private final TimerScheduler<Command> timers;
     private final ActorRef<NodeLeaseVoter.Renewed> answers;
@@ -42,6 +48,7 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
     private final Ballots ballots;
     private final List<Ballots.Request> collected = new ArrayList<>();
     private Set<ActorRef<NodeLeaseVoter.Command>> registries = Set.of();
+    private CompletableFuture<?> lastQuestions = CompletableFuture.completedFuture(null);
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -64,9 +71,14 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
      * @param renewed receives the remaining nanoseconds of the lease at each renewal
      */
     public static Behavior<Command> create(
-            String node, LocalNodeLease lease, LeaseSettings settings, Voters voters, LongConsumer renewed) {
+            String node,
+            LocalNodeLease lease,
+            LeaseSettings settings,
+            Voters voters,
+            LeaseQuestions questions,
+            LongConsumer renewed) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new NodeLeaseRenewer(context, timers, node, lease, settings, voters, renewed)));
+                timers -> new NodeLeaseRenewer(context, timers, node, lease, settings, voters, questions, renewed)));
     }
 
     private NodeLeaseRenewer(
@@ -76,12 +88,14 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
             LocalNodeLease lease,
             LeaseSettings settings,
             Voters voters,
+            LeaseQuestions questions,
             LongConsumer renewed) {
         super(context);
         this.node = node;
         this.lease = lease;
         this.settings = settings;
         this.voters = voters;
+        this.questions = questions;
         this.renewed = renewed;
         this.timers = timers;
         this.ballots = new Ballots(settings.duration(), lease::now);
@@ -119,7 +133,12 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
             case Collected _ -> askForWorkers();
             case WorkerLeft(String worker) -> {
                 askForWorkers(); // a later heartbeat would undo the leave
-                tellVoters(new NodeLeaseVoter.WorkerLeft(worker));
+                Set<ActorRef<NodeLeaseVoter.Command>> told = registries;
+                lastQuestions
+                        .copy()
+                        .orTimeout(HEARTBEAT_UNDER_WAY.toMillis(), TimeUnit.MILLISECONDS)
+                        .whenComplete(
+                                (_, _) -> told.forEach(voter -> voter.tell(new NodeLeaseVoter.WorkerLeft(worker))));
             }
             case Answer answer -> ballots.count(answer.number(), answer.agrees(), voters.count());
         }
@@ -134,7 +153,11 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
                 renewed.accept(lease.leftNanos());
             }
         });
-        tellVoters(new NodeLeaseVoter.Renew(node, ballots.begin(List.of(own)), answers));
+        long ballot = ballots.begin(List.of(own));
+        send(
+                ballot,
+                new LeaseQuestions.Renewals(List.of(node), Map.of()),
+                new NodeLeaseVoter.Renew(node, ballot, answers));
     }
 
     private void askForWorkers() {
@@ -145,9 +168,24 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
             Map<String, Long> workers = new HashMap<>();
             collected.forEach(
                     request -> workers.merge(request.node(), request.slower().toMillis(), Math::max));
-            tellVoters(new NodeLeaseVoter.RenewWorkers(workers, ballots.begin(collected), batchAnswers));
+            long ballot = ballots.begin(collected);
+            send(
+                    ballot,
+                    new LeaseQuestions.Renewals(List.of(), workers),
+                    new NodeLeaseVoter.RenewWorkers(workers, ballot, batchAnswers));
         }
         collected.clear();
+    }
+
+    /** Sends only one of the two forms, so that no vote counts twice. */
+    private void send(long ballot, LeaseQuestions.Renewals question, NodeLeaseVoter.Command message) {
+        if (questions.areUnderstood()) {
+            ActorRef<Command> self = getContext().getSelf();
+            lastQuestions = questions.ask(
+                    question, settings.duration(), nodes -> self.tell(new Answer(ballot, nodes::contains)));
+        } else {
+            tellVoters(message);
+        }
     }
 
     private void tellVoters(NodeLeaseVoter.Command command) {

@@ -3,8 +3,6 @@ package dev.troupe.cluster.lease;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.protocol.WireMessage;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,6 +26,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
 
     private final Voters voters;
     private final LocalVote vote;
+    private final LeaseQuestions rules;
 
     /** Messages of this actor. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -86,6 +85,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
         super(context);
         this.voters = voters;
         this.vote = vote;
+        this.rules = new LeaseQuestions(voters, vote);
         context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
     }
 
@@ -101,24 +101,17 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     private Behavior<Command> on(Command command) {
         switch (command) {
             case Renew renew -> {
-                if (voters.isReachableMember(renew.node()) && vote.agrees(renew.node())) {
+                if (!agreed(List.of(renew.node()), Map.of()).isEmpty()) {
                     answer(renew.replyTo(), new Renewed(renew.number()));
                 }
             }
             case RenewWorker renew -> {
-                if (agreesToWorker(renew.node(), 0)) {
+                if (!agreed(List.of(), Map.of(renew.node(), 0L)).isEmpty()) {
                     answer(renew.replyTo(), new Renewed(renew.number()));
                 }
             }
-            case RenewWorkers renew -> {
-                List<String> agreed = new ArrayList<>();
-                renew.slowerMillis().forEach((node, slower) -> {
-                    if (agreesToWorker(node, slower)) {
-                        agreed.add(node);
-                    }
-                });
-                answer(renew.replyTo(), new WorkersRenewed(renew.number(), agreed));
-            }
+            case RenewWorkers renew ->
+                answer(renew.replyTo(), new WorkersRenewed(renew.number(), agreed(List.of(), renew.slowerMillis())));
             case WorkerLeft left -> vote.workerLeft(left.node());
             case Fence fence -> {
                 vote.fence(fence.node());
@@ -129,8 +122,9 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
         return this;
     }
 
-    private boolean agreesToWorker(String node, long slowerMillis) {
-        return !voters.isMember(node) && vote.agreesToWorker(node, Duration.ofMillis(slowerMillis));
+    private List<String> agreed(List<String> members, Map<String, Long> workers) {
+        return List.copyOf(
+                rules.decide(new LeaseQuestions.Renewals(members, workers)).nodes());
     }
 
     private <T> void answer(ActorRef<T> asker, T answer) {

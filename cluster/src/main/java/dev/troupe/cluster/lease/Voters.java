@@ -1,5 +1,7 @@
 package dev.troupe.cluster.lease;
 
+import java.util.function.Predicate;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
@@ -45,8 +47,12 @@ public final class Voters {
     }
 
     boolean readBatches() {
+        return allHave(BATCH_ROLE);
+    }
+
+    boolean allHave(String role) {
         for (Member member : cluster.state().getMembers()) {
-            if (!member.hasRole(BATCH_ROLE)) {
+            if (!member.hasRole(role)) {
                 return false;
             }
         }
@@ -62,6 +68,14 @@ public final class Voters {
     boolean isReachableMember(String node) {
         Member member = member(node);
         return member != null && !electorate.isUnreachable(member, cluster.state());
+    }
+
+    /** Whether gossip has given the member up, or the name of its node fulfils the condition. */
+    boolean isUnreachableOr(Predicate<String> condition, Member member, CurrentClusterState state) {
+        return electorate.isUnreachable(member, state)
+                || member.getRoles().stream()
+                        .anyMatch(role ->
+                                role.startsWith(NAME_ROLE) && condition.test(role.substring(NAME_ROLE.length())));
     }
 
     String selfAddress() {

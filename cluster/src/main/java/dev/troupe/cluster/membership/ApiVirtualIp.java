@@ -18,8 +18,8 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -27,8 +27,10 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Subscribe;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
 
     static final ServiceKey<Command> KEY = WireMessage.serviceKey("troupe-shared-address");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration SOON = Duration.ofMillis(20);
 
     /** How long a new holder repeats its announcement: longer than the old one may keep the address. */
     private static final Duration ANNOUNCE_FOR = Duration.ofSeconds(20);
@@ -94,6 +97,9 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
 
     private record Look() implements Command {}
 
+    /** The cluster's state follows its events a moment later. */
+    private record LookSoon() implements Command {}
+
     private record Offers(Set<ActorRef<Command>> refs) implements Command {}
 
     private record Leave(CompletableFuture<Done> handedOver) implements Command {}
@@ -130,7 +136,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 Behaviors.supervise(create(address, lease, reachability, new LinkAnnouncer(own), drain))
                         .onFailure(BackOff.HOST.restart()),
                 "shared-address",
-                Props.empty());
+                DispatcherSelector.fromConfig("troupe.lease.dispatcher"));
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "shared-address", () -> leave(actor));
     }
@@ -179,6 +185,8 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         ActorRef<Receptionist.Listing> listings = context.messageAdapter(
                 Receptionist.Listing.class, listing -> new Offers(Set.copyOf(listing.getServiceInstances(KEY))));
         context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
+        Class<ClusterEvent.ReachabilityEvent> changes = ClusterEvent.ReachabilityEvent.class;
+        cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(changes, _ -> new LookSoon()), changes));
         timers.startTimerWithFixedDelay(new Look(), POLL_INTERVAL);
     }
 
@@ -199,6 +207,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 look();
                 announceAgain();
             }
+            case LookSoon soon -> timers.startSingleTimer(soon, new Look(), SOON);
             case Offers(var refs) -> {
                 offers = refs;
                 look();

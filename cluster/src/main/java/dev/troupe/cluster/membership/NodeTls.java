@@ -50,6 +50,7 @@ public final class NodeTls implements SSLEngineProvider {
     public SSLEngine createServerSSLEngine(String hostname, int port) {
         SSLEngine engine = context.get().createSSLEngine(Authority.bare(hostname), port);
         engine.setEnabledProtocols(PROTOCOLS);
+        engine.setEnabledCipherSuites(NodeIdentity.SUITES.toArray(String[]::new));
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(true);
         return engine;
@@ -59,6 +60,7 @@ public final class NodeTls implements SSLEngineProvider {
     public SSLEngine createClientSSLEngine(String hostname, int port) {
         SSLEngine engine = context.get().createSSLEngine(Authority.bare(hostname), port);
         engine.setEnabledProtocols(PROTOCOLS);
+        engine.setEnabledCipherSuites(NodeIdentity.SUITES.toArray(String[]::new));
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

@@ -45,11 +45,11 @@ class EntityLeaseVoterTest {
     }
 
     @Test
-    void itAssumesThatTheJvmBeforeItHasJustRenewed() {
+    void itAssumesThatTheJvmBeforeItHasJustRenewedForTheLongestTime() {
         millis = 500;
-        assertThat(voter.revoke(FIRST).millis()).isEqualTo(1250);
-        assertThat(renews(22, 1700)).isFalse();
-        assertThat(renews(22, 1750)).isTrue();
+        assertThat(voter.revoke(FIRST).millis()).isEqualTo(4250);
+        assertThat(renews(22, 4700)).isFalse();
+        assertThat(renews(22, 4750)).isTrue();
     }
 
     @Test
@@ -65,7 +65,7 @@ class EntityLeaseVoterTest {
     @Test
     void aNodeThatStillAsksIsNotSilent() {
         renews(11, 10_000);
-        millis = 10_700;
+        renews(22, 10_700);
         assertThat(voter.isSilent(FIRST).yes()).isFalse();
         millis = 10_750;
         assertThat(voter.isSilent(FIRST).yes()).isTrue();
@@ -77,6 +77,7 @@ class EntityLeaseVoterTest {
         Roles five = new Roles(Set.of("a", "b", "c", "d", "e"), Set.of(), Set.of());
         EntityLeaseVoter.Vote informed = new EntityLeaseVoter.Vote(true, five);
         EntityLeaseVoter.Vote ofTheLastRelease = Json.as(Json.read("{\"yes\":true}"), EntityLeaseVoter.Vote.class);
+        assertThat(ofTheLastRelease.stretches()).isFalse();
 
         assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", ofTheLastRelease), three))
                 .isTrue();
@@ -84,5 +85,25 @@ class EntityLeaseVoterTest {
                 .isFalse();
         assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", informed, "c", informed), three))
                 .isTrue();
+    }
+
+    @Test
+    void aVoterThatHasHeardNobodyAccusesNobody() {
+        renews(11, 10_000);
+        millis = 20_000;
+        assertThat(voter.isSilent(FIRST).yes()).isFalse();
+        renews(22, 20_000);
+        renews(22, 20_700);
+        assertThat(voter.isSilent(FIRST).yes()).isFalse();
+        millis = 20_750;
+        assertThat(voter.isSilent(FIRST).yes()).isTrue();
+    }
+
+    @Test
+    void aShortRenewalDoesNotEndALongOne() {
+        millis = 10_000;
+        voter.renew(new EntityLeaseVoter.Renewal(11, 4500, 0));
+        renews(11, 10_500);
+        assertThat(voter.revoke(FIRST).millis()).isEqualTo(4250);
     }
 }

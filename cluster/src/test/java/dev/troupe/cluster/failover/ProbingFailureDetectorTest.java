@@ -96,4 +96,15 @@ class ProbingFailureDetectorTest {
         }
         assertThat(MachineProbes.connect(address, Duration.ofSeconds(20))).isEqualTo(MachineProbes.Reply.REFUSED);
     }
+
+    /** The stretch falls by one in 15 s, also while it waits. */
+    @ParameterizedTest
+    @CsvSource({"ACCEPTED, 750, 5000", "ACCEPTED, 1500, 7500", "ACCEPTED, 4000, 11250", "NONE, 4000, 1500"})
+    void aLateHeartbeatGivesABusyJvmMoreTime(MachineProbes.Reply said, long gap, long expected) {
+        reply = said;
+        ProbingFailureDetector detector = detector(1);
+        millis += gap;
+        detector.heartbeat();
+        assertThat(patience(detector)).isEqualTo(expected);
+    }
 }

@@ -50,4 +50,22 @@ class ITHealthNames {
                     .doesNotContain("warn:");
         }
     }
+
+    @Test
+    void theNamesOfKubernetesAreServedToo(Workspace workspace) {
+        Api api = workspace.api();
+        for (String path : List.of(
+                "/healthz/log",
+                "/healthz/etcd",
+                "/livez/poststarthook/rbac/bootstrap-roles",
+                "/readyz/informer-sync",
+                "/readyz/shutdown")) {
+            String[] parts = path.split("/", 3);
+            assertThat(api.get(path).body()).as(path).isEqualTo("ok");
+            assertThat(api.get("/" + parts[1] + "?verbose").body()).contains("[+]" + parts[2] + " ok\n");
+        }
+        assertThat(api.get("/livez?verbose&exclude=etcd").body())
+                .contains("[+]etcd excluded: ok", "[+]database excluded: ok")
+                .doesNotContain("warn:", "informer-sync");
+    }
 }

@@ -87,6 +87,11 @@ public final class JournalGroup implements Replicas {
         return member.clock();
     }
 
+    /** How slowly this member reaches a majority. The renewals of its entity lease measure it. */
+    public TimeoutStretch stretch() {
+        return member.stretch();
+    }
+
     /** For the journal's writer. */
     public BatchStore store() {
         return store;

@@ -38,6 +38,8 @@ final class LocalMember implements LogListener {
     private final Proposer proposer;
     private final AppliedIndex applied;
     private final EntryEffects effects;
+    private final TimeoutStretch stretch;
+    private volatile Runnable newLeader = () -> {};
     private volatile boolean closing;
     private volatile boolean superseded;
 
@@ -46,6 +48,7 @@ final class LocalMember implements LogListener {
         this.machine = machine;
         this.identity = identity;
         this.host = host;
+        this.stretch = new TimeoutStretch(clock()::nanoTime);
         this.applier = new Applier(machine.database().openStore());
         this.applied = new AppliedIndex(applier.position().index());
         this.effects = new EntryEffects(host, state());
@@ -73,6 +76,15 @@ final class LocalMember implements LogListener {
 
     MemberClock clock() {
         return machine.clock();
+    }
+
+    TimeoutStretch stretch() {
+        return stretch;
+    }
+
+    /** Sets what else runs after each election. */
+    void onNewLeader(Runnable action) {
+        newLeader = action;
     }
 
     Applier applier() {
@@ -127,7 +139,8 @@ final class LocalMember implements LogListener {
         }
     }
 
-    private CompletableFuture<?> append(byte[] entry, Duration timeout) {
+    private CompletableFuture<?> append(byte[] entry, Duration usual) {
+        Duration timeout = stretch.of(usual);
         String leader = raft.leader().orElse("");
         String address = address(leader);
         if (address == null) {
@@ -192,6 +205,7 @@ final class LocalMember implements LogListener {
         clock().fork(() -> {
             raft.leader().ifPresent(leader -> LOG.info("the journal's leader is {}, in term {}", leader, raft.term()));
             proposer.sendAgain();
+            newLeader.run();
         });
     }
 

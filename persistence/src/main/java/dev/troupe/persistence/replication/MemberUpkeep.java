@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -30,6 +31,7 @@ final class MemberUpkeep implements AutoCloseable {
     private static final long SLOW_DISK_MILLIS = 3000;
 
     private static final long HUNG_DISK_MILLIS = 20_000;
+    private static final long NO_COMMIT_MILLIS = 10_000;
     private static final long HAND_OVER_MILLIS = 2000;
 
     private final LocalMember member;
@@ -42,10 +44,22 @@ final class MemberUpkeep implements AutoCloseable {
 
     // Only the ticks use these.
     private long ticks;
-    private long unflushed = -1;
-    private int unflushedTicks;
+    private final EntryWait unflushed = new EntryWait();
+    private final EntryWait uncommitted = new EntryWait();
     private CompletableFuture<?> asking = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> changing = CompletableFuture.completedFuture(null);
+
+    /** How long one entry has waited. Counts ticks and not time, so that a pause of the JVM does not count. */
+    private static final class EntryWait {
+        private OptionalLong entry = OptionalLong.empty();
+        private long millis;
+
+        long tick(OptionalLong waiting) {
+            millis = waiting.isPresent() && waiting.equals(entry) ? millis + TICK_MILLIS : 0;
+            entry = waiting;
+            return millis;
+        }
+    }
 
     /** A task whose failure ends the node. */
     @FunctionalInterface
@@ -115,6 +129,7 @@ final class MemberUpkeep implements AutoCloseable {
             majoritySeenAt = clock.nanoTime();
         }
         watchDisk();
+        watchCommits();
         boolean due = ticks++ % TICKS_BETWEEN_QUESTIONS == 0;
         if (asking.isDone() && (due || !RolePlan.isSettled(raft.roles(), member.wanted()))) {
             asking = standings.refresh();
@@ -143,12 +158,25 @@ final class MemberUpkeep implements AutoCloseable {
         }
     }
 
-    /** Counts ticks and not time, so that a pause of the JVM is not taken for one of the disk. */
+    /** Heartbeats have a connection of their own, so nobody would replace a leader whose entries get lost. */
+    private void watchCommits() {
+        MemberLog raft = member.raft();
+        boolean elected = raft.leader().filter(member.id()::equals).isPresent();
+        long waited = uncommitted.tick(elected ? raft.uncommitted() : OptionalLong.empty());
+        if (waited > scale.millis(NO_COMMIT_MILLIS).toMillis()) {
+            uncommitted.tick(OptionalLong.empty());
+            LOG.warn(
+                    "this node steps down as the leader, because no majority has stored its entries for {} s",
+                    waited / 1000);
+            raft.stepDown(scale.millis(HAND_OVER_MILLIS)).exceptionally(failure -> {
+                FAILURES.warn("end the lead of", member.id(), failure);
+                return null;
+            });
+        }
+    }
+
     private void watchDisk() {
-        long first = member.raft().unflushed().orElse(-1);
-        unflushedTicks = first >= 0 && first == unflushed ? unflushedTicks + 1 : 0;
-        unflushed = first;
-        long waited = unflushedTicks * TICK_MILLIS;
+        long waited = unflushed.tick(member.raft().unflushed());
         if (waited > scale.millis(HUNG_DISK_MILLIS).toMillis()) {
             member.host().restart("its disk has not stored the log for " + waited / 1000 + " s");
         } else if (waited > scale.millis(SLOW_DISK_MILLIS).toMillis() && changing.isDone()) {

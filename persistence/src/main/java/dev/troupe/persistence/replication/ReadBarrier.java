@@ -32,6 +32,7 @@ final class ReadBarrier {
     private final Duration patience;
     private List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean running;
+    private volatile CompletableFuture<Map<String, ReadIndex>> asking = new CompletableFuture<>();
 
     /**
      * A member's answer.
@@ -46,6 +47,7 @@ final class ReadBarrier {
         this.roundTimeout = member.settings().scale().millis(ROUND_MILLIS);
         this.patience = member.settings().scale().millis(ReplicatedStore.PATIENCE_MILLIS);
         member.questions().answer(TOPIC, _ -> readIndex());
+        member.onNewLeader(() -> asking.complete(Map.of())); // the former one may never answer
     }
 
     private ReadIndex readIndex() {
@@ -105,14 +107,20 @@ final class ReadBarrier {
         if (callers.isEmpty()) {
             return;
         }
-        member.questions()
-                .askAll(
-                        asked(),
-                        TOPIC,
-                        new Topic.Nothing(),
-                        roundTimeout,
-                        answers -> confirmed(answers).isPresent())
-                .thenAccept(answers -> ended(callers, confirmed(answers)));
+        CompletableFuture<Map<String, ReadIndex>> round = member.questions()
+                .askAll(asked(), TOPIC, new Topic.Nothing(), member.stretch().of(roundTimeout), this::decide);
+        asking = round;
+        round.thenAccept(answers -> ended(callers, confirmed(answers)));
+    }
+
+    /** If the leader is not ready, the answers of the others are of no use. */
+    private boolean decide(Map<String, ReadIndex> answers) {
+        return confirmed(answers).isPresent()
+                || member.raft()
+                        .leader()
+                        .map(answers::get)
+                        .filter(answer -> answer.roles() == null)
+                        .isPresent();
     }
 
     private void ended(List<CompletableFuture<Long>> callers, OptionalLong index) {

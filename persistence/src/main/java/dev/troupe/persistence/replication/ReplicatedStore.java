@@ -27,7 +27,7 @@ final class ReplicatedStore implements BatchStore {
     private static final int PATIENCE_BYTES = 2 << 20;
 
     /** Batches above this size are split, so that they do not delay heartbeats. */
-    private static final int PART_BYTES = 1 << 20;
+    private static final int PART_BYTES = 512 * 1024;
 
     private final Proposer proposer;
     private final MemberClock clock;

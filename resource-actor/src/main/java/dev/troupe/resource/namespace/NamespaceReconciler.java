@@ -20,12 +20,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Gatherers;
 
 /** Creates the default objects of a namespace. After its deletion, deletes first its content and then the namespace. */
 final class NamespaceReconciler implements ObjectReconciler {
     private static final String OWN_FINALIZER = "kubernetes";
     private static final String DEFAULT_ACCOUNT = "default";
+    private static final int DELETED_AT_ONCE = 32;
 
     private final ResourceKey key;
     private final Controller.Context context;
@@ -92,14 +95,36 @@ final class NamespaceReconciler implements ObjectReconciler {
         if (content.isEmpty()) {
             return release(namespace);
         }
-        List<CompletionStage<ReconcileResult>> deletions = content.stream()
+        List<StoredObject> undeleted = content.stream()
                 .filter(object -> !object.header().terminating())
-                .map(object -> ReconcileResult.of(writer.because(Reason.NAMESPACE.at(namespace))
-                        .delete(object.key(), object.header().uid())))
                 .toList();
-        return deletions.isEmpty()
-                ? report(namespace, content)
-                : ReconcileResult.all(deletions).thenApply(ReconcileResult.again(Duration.ZERO)::and);
+        return undeleted.isEmpty() ? report(namespace, content) : delete(namespace, undeleted);
+    }
+
+    /** One part after the other, because each write has a deadline. An object that is refused holds no other one back. */
+    private CompletionStage<ReconcileResult> delete(StoredObject namespace, List<StoredObject> objects) {
+        ObjectWriter deleter = writer.because(Reason.NAMESPACE.at(namespace));
+        CompletionStage<ReconcileResult> result =
+                CompletableFuture.completedFuture(ReconcileResult.again(Duration.ZERO));
+        for (List<StoredObject> part :
+                objects.stream().gather(Gatherers.windowFixed(DELETED_AT_ONCE)).toList()) {
+            result = result.thenCompose(earlier -> ReconcileResult.all(part.stream()
+                            .filter(_ -> stillEnds(namespace))
+                            .map(object -> ReconcileResult.of(
+                                    deleter.delete(object.key(), object.header().uid())))
+                            .toList())
+                    .thenApply(earlier::and));
+        }
+        return result;
+    }
+
+    /** A successor of this controller may have finished the deletion, and an undo may have brought everything back. */
+    private boolean stillEnds(StoredObject namespace) {
+        return context.feed().head() < namespace.revision()
+                || context.feed()
+                        .find(key)
+                        .filter(now -> now.header().terminating())
+                        .isPresent();
     }
 
     /** The objects to delete next: as in Kubernetes first all pods, so that none runs without its dependencies. */

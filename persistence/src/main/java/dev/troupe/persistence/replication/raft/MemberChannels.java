@@ -4,8 +4,10 @@ import dev.troupe.api.Failures;
 import dev.troupe.host.process.ElasticDeadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Requests to other members, on the port of their log. Each request goes to one address and is not repeated; Ratis' own client
- * would wait seconds for a leader that is gone. A connection that fails or stays silent is replaced.
+ * would wait seconds for a leader that is gone. A connection that fails or stays silent is replaced. Commands have a
+ * connection of their own, so that no vote waits behind a large one.
  */
 public final class MemberChannels implements MemberLinks {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChannels.class);
@@ -45,7 +48,8 @@ public final class MemberChannels implements MemberLinks {
     private final Consumer<String> back;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
-    private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+    private final Map<String, Channel> questions = new ConcurrentHashMap<>();
+    private final Map<String, Channel> commands = new ConcurrentHashMap<>();
 
     /** @param back receives an address that answers again; may block */
     public MemberChannels(RaftOptions options, Consumer<String> back) {
@@ -92,7 +96,7 @@ public final class MemberChannels implements MemberLinks {
                 patience = null;
                 if (replacement) {
                     replacement = false;
-                    Thread.startVirtualThread(() -> back.accept(address));
+                    Thread.startVirtualThread(() -> isBack(address));
                 }
             }
         }
@@ -110,22 +114,23 @@ public final class MemberChannels implements MemberLinks {
 
     @Override
     public CompletableFuture<byte[]> ask(String address, String group, byte[] question, Duration timeout) {
-        return send(address, group, RaftClientRequest.staleReadRequestType(-1), question, timeout)
+        return send(channel(address), group, RaftClientRequest.staleReadRequestType(-1), question, timeout)
                 .thenApply(reply -> reply.getMessage().getContent().toByteArray());
     }
 
     @Override
     public CompletableFuture<?> append(String address, String group, byte[] entry, Duration timeout) {
-        return send(address, group, RaftClientRequest.writeRequestType(), entry, timeout);
+        Channel channel =
+                Objects.requireNonNull(commands.compute(address, (_, known) -> usable(known, address, false)));
+        return send(channel, group, RaftClientRequest.writeRequestType(), entry, timeout);
     }
 
     private CompletableFuture<RaftClientReply> send(
-            String address, String group, RaftClientRequest.Type type, byte[] content, Duration timeout) {
-        Channel channel = channel(address);
+            Channel channel, String group, RaftClientRequest.Type type, byte[] content, Duration timeout) {
         return channel.rpc
                 .sendRequestAsyncUnordered(RaftClientRequest.newBuilder()
                         .setClientId(client)
-                        .setServerId(RaftPeerId.valueOf(address))
+                        .setServerId(RaftPeerId.valueOf(channel.address))
                         .setGroupId(RaftGroupId.valueOf(UUID.fromString(group)))
                         .setCallId(calls.incrementAndGet())
                         .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(content)))
@@ -158,22 +163,33 @@ public final class MemberChannels implements MemberLinks {
     }
 
     private Channel channel(String address) {
-        return Objects.requireNonNull(channels.compute(address, (_, known) -> {
-            if (known != null && known.takesRequest()) {
-                return known;
-            }
-            if (known != null) {
-                known.close();
-            }
-            Channel next = new Channel(address, known != null);
-            next.takesRequest();
-            return next;
-        }));
+        return Objects.requireNonNull(questions.compute(address, (_, known) -> usable(known, address, known != null)));
+    }
+
+    /** @param reports whether the first answer on a new connection means that the member is back */
+    private Channel usable(@Nullable Channel known, String address, boolean reports) {
+        if (known != null && known.takesRequest()) {
+            return known;
+        }
+        if (known != null) {
+            known.close();
+        }
+        Channel next = new Channel(address, reports);
+        next.takesRequest();
+        return next;
+    }
+
+    /** The connection for commands may have been idle during the outage, and would fail only at its next use. */
+    private void isBack(String address) {
+        Optional.ofNullable(commands.remove(address)).ifPresent(Channel::close);
+        back.accept(address);
     }
 
     @Override
     public void close() {
-        channels.values().forEach(Channel::close);
-        channels.clear();
+        for (Map<String, Channel> channels : List.of(questions, commands)) {
+            channels.values().forEach(Channel::close);
+            channels.clear();
+        }
     }
 }

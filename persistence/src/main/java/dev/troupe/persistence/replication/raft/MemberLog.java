@@ -32,7 +32,14 @@ public interface MemberLog extends AutoCloseable {
 
     long term();
 
+    /** The index up to which a member must apply the log to have all committed commands. */
     long committed();
+
+    /** The first entry that is not committed; empty if all are. */
+    OptionalLong uncommitted();
+
+    /** Ends this member's lead, without a successor. */
+    CompletableFuture<Void> stepDown(Duration timeout);
 
     /** The first entry that waits for the disk; empty if none does. */
     OptionalLong unflushed();

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
-import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.conf.Parameters;
@@ -22,13 +21,6 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /** Mutual TLS between members. Whoever connects can change the log, so only certificates of control nodes are accepted. */
 final class MemberTls {
-    /**
-     * The preferred one first. A JVM uses the processor's AES instructions only in optimized code, which a node with one core
-     * never has. Without them AES is so slow that a large entry holds heartbeats back until the followers elect another leader.
-     */
-    private static final List<String> SUITES =
-            List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
-
     private MemberTls() {}
 
     /** @param directory with the node's certificate, which is read again after its renewal */
@@ -45,7 +37,7 @@ final class MemberTls {
                         .setMutualTls(true)
                         .setSslProvider(SslProvider.JDK)
                         .setProtocols("TLSv1.3")
-                        .setCipherSuites(SUITES)
+                        .setCipherSuites(NodeIdentity.SUITES)
                         .build());
         return parameters;
     }

@@ -3,6 +3,7 @@ package dev.troupe.persistence.replication.raft;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -34,6 +36,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
 
 /** This node's Raft server. */
 public final class RaftMember implements MemberLog {
@@ -131,17 +134,34 @@ public final class RaftMember implements MemberLog {
         return division.getInfo().getCurrentTerm();
     }
 
+    /** Ratis records each commit in an entry of its own. Followers learn only from the next heartbeat that this one is committed. */
     @Override
     public long committed() {
-        return division.getRaftLog().getLastCommittedIndex();
+        RaftLog log = division.getRaftLog();
+        long last = log.getLastCommittedIndex();
+        try {
+            while (last >= 0 && log.get(last) instanceof LogEntryProto entry && entry.hasMetadataEntry()) {
+                last--;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return last;
     }
 
     @Override
     public OptionalLong unflushed() {
-        RaftLog log = division.getRaftLog();
-        long flushed = log.getFlushIndex();
-        TermIndex last = log.getLastEntryTermIndex();
-        return last != null && last.getIndex() > flushed ? OptionalLong.of(flushed + 1) : OptionalLong.empty();
+        return entryAfter(division.getRaftLog().getFlushIndex());
+    }
+
+    @Override
+    public OptionalLong uncommitted() {
+        return entryAfter(division.getRaftLog().getLastCommittedIndex());
+    }
+
+    private OptionalLong entryAfter(long index) {
+        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+        return last != null && last.getIndex() > index ? OptionalLong.of(index + 1) : OptionalLong.empty();
     }
 
     @Override
@@ -188,13 +208,17 @@ public final class RaftMember implements MemberLog {
 
     @Override
     public CompletableFuture<Void> handOver(String voter, Duration timeout) {
+        return transfer(RaftPeerId.valueOf(voter), timeout);
+    }
+
+    @Override
+    public CompletableFuture<Void> stepDown(Duration timeout) {
+        return transfer(null, timeout);
+    }
+
+    private CompletableFuture<Void> transfer(@Nullable RaftPeerId successor, Duration timeout) {
         return succeeding(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(
-                client,
-                server.getId(),
-                group,
-                calls.incrementAndGet(),
-                RaftPeerId.valueOf(voter),
-                timeout.toMillis())));
+                client, server.getId(), group, calls.incrementAndGet(), successor, timeout.toMillis())));
     }
 
     private static CompletableFuture<Void> succeeding(Callable<CompletableFuture<RaftClientReply>> request) {

@@ -67,8 +67,9 @@ public final class RaftOptions {
         RaftProperties properties = client();
         GrpcConfigKeys.Server.setHost(properties, settings.host());
         GrpcConfigKeys.Server.setPort(properties, settings.port());
-        // Heartbeats on a second connection would keep a leader whose entries do not arrive.
-        GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
+        // Heartbeats do not wait behind large entries. MemberUpkeep ends the lead of a member whose entries do not
+        // arrive.
+        GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.directory().toFile()));
         elections(properties);

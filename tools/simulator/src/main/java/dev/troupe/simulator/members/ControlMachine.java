@@ -30,6 +30,9 @@ final class ControlMachine {
 
     long hungUntil;
 
+    /** Until then its commands and the heartbeats of its gossip wait in full queues. Votes have a connection of their own. */
+    long congestedUntil;
+
     /** Until then it often loses power in the middle of a start. */
     long fragileUntil;
 

@@ -90,7 +90,9 @@ final class GossipView implements Gossip {
         cluster = joined;
         jvm.clock.every(HEARTBEAT_MILLIS, () -> {
             for (Jvm member : joined.members) {
-                if (member != jvm && answers(member)) {
+                if (member != jvm
+                        && answers(member)
+                        && scenario.now() >= Math.max(jvm.machine.congestedUntil, member.machine.congestedUntil)) {
                     detector(member.gossip.self).heartbeat();
                 }
             }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** The faults of a run: those of {@code troupe chaos}, damaged logs, and the work of operators. Each run has its own few kinds. */
 final class MemberFaults {
     private static final long PERIOD = 18 * SECOND;
-    private static final long DRILL_AT = 6 * SECOND;
+    private static final long DRILL_AT = 9 * SECOND;
     private static final int MOST_FAULTS = 9;
     private static final List<FaultKind> DRILLS =
             List.of(FaultKind.POWER_CUT, FaultKind.CRASH, FaultKind.PAUSE, FaultKind.CABLE, FaultKind.HUNG_DISK);
@@ -49,6 +49,10 @@ final class MemberFaults {
     /** Returns the time at which the last fault is over. */
     long schedule() {
         RandomGenerator random = scenario.run.random("faults");
+        end = new Overload(scenario).schedule();
+        if (scenario.limits.drill() && end > 0) {
+            return end;
+        }
         if (scenario.limits.drill()) {
             FaultKind kind = DRILLS.get(random.nextInt(DRILLS.size()));
             schedule(0, DRILL_AT, new Kind(kind.name(), (machine, nanos, own) -> {

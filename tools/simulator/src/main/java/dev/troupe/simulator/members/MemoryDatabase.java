@@ -75,6 +75,10 @@ final class MemoryDatabase {
         states.add(next);
     }
 
+    int restarts() {
+        return restarts;
+    }
+
     /** Breaks all connections. */
     void restart() {
         restarts++;

@@ -38,6 +38,7 @@ final class ModelLog implements MemberLog {
     private final LogDisk disk;
     private final String id;
     private final LogListener listener;
+    private final int connectedAt;
     private Config config;
     private @Nullable String leader;
     private @Nullable ModelLead lead;
@@ -56,6 +57,7 @@ final class ModelLog implements MemberLog {
         this.disk = disk;
         this.id = id;
         this.listener = listener;
+        this.connectedAt = jvm.database.restarts();
         this.config = disk.configAt(disk.last().index());
         this.committed = listener.flushed().index();
         this.applied = committed;
@@ -246,7 +248,10 @@ final class ModelLog implements MemberLog {
             if (command != null) {
                 LogPosition before = jvm.database.position();
                 listener.apply(entry.term(), applied, new ByteArrayInputStream(command));
-                scenario.witness.applied(applied, command, before, jvm.database.position());
+                if (jvm.database.restarts()
+                        == connectedAt) { // a repetition does not notice that the database has gone back
+                    scenario.witness.applied(applied, command, before, jvm.database.position());
+                }
             }
         } catch (IOException | SQLException e) {
             scenario.require(
@@ -349,6 +354,17 @@ final class ModelLog implements MemberLog {
     @Override
     public long committed() {
         return committed;
+    }
+
+    @Override
+    public OptionalLong uncommitted() {
+        return disk.last().index() > committed ? OptionalLong.of(committed + 1) : OptionalLong.empty();
+    }
+
+    @Override
+    public CompletableFuture<Void> stepDown(Duration timeout) {
+        follow(disk.term, null);
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override

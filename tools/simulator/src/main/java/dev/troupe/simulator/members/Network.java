@@ -60,7 +60,16 @@ final class Network {
 
             @Override
             public CompletableFuture<?> append(String address, String group, byte[] entry, Duration timeout) {
-                return call(address, timeout, log -> log.append(entry));
+                long queued = Math.min(from.congestedUntil - scenario.now(), 5 * SECOND);
+                if (queued <= 0) {
+                    return call(address, timeout, log -> log.append(entry));
+                }
+                CompletableFuture<Void> sent =
+                        CompletableFuture.runAsync(() -> {}, task -> clock.post(from.random.nextLong(queued), task));
+                return clock.orTimeout(
+                        sent.thenCompose(_ -> call(address, timeout, log -> log.append(entry)))
+                                .copy(),
+                        timeout);
             }
 
             @Override

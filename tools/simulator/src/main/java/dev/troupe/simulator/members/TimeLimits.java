@@ -36,6 +36,7 @@ final class TimeLimits {
     private final Scenario scenario;
     private @Nullable Drill drill;
     private boolean takenOver;
+    private boolean onlyOverloaded;
 
     private record Drill(FaultKind kind, Jvm victim, long at, long end) {}
 
@@ -81,7 +82,12 @@ final class TimeLimits {
         }
     }
 
+    void forbidRestarts() {
+        onlyOverloaded = true;
+    }
+
     void restarts(Jvm jvm, String why) {
+        scenario.require(!onlyOverloaded, "overload restarts no member", () -> jvm + ": " + why);
         if (drill != null) {
             scenario.require(
                     jvm.machine == drill.victim().machine,

@@ -3,6 +3,7 @@ package dev.troupe.simulator.members;
 import static dev.troupe.simulator.members.Agenda.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Search;
 import dev.troupe.simulator.Simulator;
@@ -61,6 +62,28 @@ class MembersSimulatorTest {
             assertThat(second.jvm).isNull();
             scenario.advanceTo(20 * SECOND);
             assertThat(second.jvm).isNotNull();
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
+    }
+
+    /** Followers with hung disks answer heartbeats, as do those that get no entries. */
+    @Test
+    void aLeaderThatCommitsNothingStepsDownAfterTenSeconds() {
+        Scenario scenario = new Scenario(new Run(1, Set.of(), null));
+        try {
+            scenario.machines.forEach(ControlMachine::start);
+            scenario.advanceTo(30 * SECOND);
+            Jvm leader =
+                    scenario.jvms().filter(jvm -> jvm.log().leads()).findAny().orElseThrow();
+            scenario.jvms().filter(jvm -> jvm != leader).forEach(jvm -> jvm.machine.hungUntil = 60 * SECOND);
+            leader.group().propose(new LogCommand.Compact(0));
+
+            scenario.advanceTo(40 * SECOND);
+            assertThat(leader.log().leads()).isTrue();
+            scenario.advanceTo(40 * SECOND + SECOND / 2);
+            assertThat(leader.log().leads()).isFalse();
         } finally {
             scenario.agenda.close();
             scenario.shipping.close();

@@ -1,0 +1,40 @@
+package dev.troupe.persistence.replication;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * A factor for timeouts that follows measured delays. It rises at once to the ratio of a delay to the usual one, and then falls by one
+ * in 15 seconds. Thread-safe.
+ */
+public final class TimeoutStretch {
+    /** Voters rely on it, because it limits the entity leases that they have not seen. */
+    public static final int LARGEST = 3;
+
+    private static final double FALL_NANOS = 15e9;
+
+    private final LongSupplier nanoTime;
+    private double peak = 1;
+    private long peakAt;
+
+    public TimeoutStretch(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.peakAt = nanoTime.getAsLong();
+    }
+
+    /** @param usualNanos the longest delay that needs no stretch */
+    public synchronized void measured(long nanos, long usualNanos) {
+        peak = Math.clamp((double) nanos / usualNanos, factor(), LARGEST);
+        peakAt = nanoTime.getAsLong();
+    }
+
+    /** From 1 to {@link #LARGEST}. */
+    public synchronized double factor() {
+        return Math.max(1, peak - (nanoTime.getAsLong() - peakAt) / FALL_NANOS);
+    }
+
+    /** The timeout that is right at the moment. */
+    public Duration of(Duration usual) {
+        return Duration.ofMillis((long) (usual.toMillis() * factor()));
+    }
+}
