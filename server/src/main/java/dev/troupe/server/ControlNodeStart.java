@@ -14,7 +14,6 @@ import dev.troupe.cluster.bootstrap.DefaultObjects;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.lease.LeaseQuestions;
-import dev.troupe.cluster.lease.LocalLeaseService;
 import dev.troupe.cluster.lease.RestartGraces;
 import dev.troupe.cluster.lease.Voters;
 import dev.troupe.cluster.membership.ApiVirtualIp;
@@ -104,7 +103,7 @@ final class ControlNodeStart {
             ControlCertificates.Shown certificates,
             Failover failover,
             Runnable leave,
-            LocalLeaseService leases,
+            NodeLeaseSetup leases,
             ClusterSingletons singletons) {}
 
     /** The parts that run this node's pods. */
@@ -159,7 +158,7 @@ final class ControlNodeStart {
         Member member = joinCluster(system, layer, StartStep.await(shown));
         LocalNode local = startLocalNode(system, layer, member, StartStep.await(runtime));
         ApiServer api = serveApi(system, layer, ports(system, layer, member, local));
-        member.leases().open();
+        member.leases().workers().open();
         ControlNodeStop.install(system, api, local.endpoint(), node.downFile(), member.leave());
         local.endpoint().whenSuccessorCalls(succession::saw);
         keepRunning(system, layer, member, api, succession);
@@ -212,7 +211,7 @@ final class ControlNodeStart {
         } else {
             failover.join(group);
         }
-        LocalLeaseService leases =
+        NodeLeaseSetup leases =
                 NodeLeaseSetup.start(system, config, node.name(), layer.lease(), layer.controllers(), failover);
         if (group != null) {
             group.serving();
@@ -274,7 +273,7 @@ final class ControlNodeStart {
                 local.runtime().access(layer.feed()),
                 member.certificates().link(),
                 joining.admission(pki, layer, member.failover(), clock),
-                member.leases(),
+                member.leases().workers(),
                 NodeHealthChecks.of(
                         system,
                         layer.persistence(),
@@ -317,7 +316,7 @@ final class ControlNodeStart {
                 sharedAddress,
                 node.address(),
                 () -> !succession.hasGivenWay() && layer.lease().valid(),
-                member.leases(),
+                member.leases().members(),
                 () -> api.drain(sharedAddress));
         URI server = Authority.https(node.address(), api.port());
         Supplier<RestClient> clients =

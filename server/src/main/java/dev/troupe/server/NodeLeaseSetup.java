@@ -12,11 +12,13 @@ import dev.troupe.cluster.lease.NodeLeaseVoter;
 import dev.troupe.cluster.lease.RestartGraces;
 import dev.troupe.cluster.lease.Voters;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
+import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.cluster.membership.Watchdog;
 import dev.troupe.cluster.nodelifecycle.NodeLifecycleController;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.node.LocalNodeLease;
+import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
@@ -32,14 +34,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** The leases of all nodes, as each control node manages them, and the handling of nodes that have lost theirs. */
-final class NodeLeaseSetup {
-    private NodeLeaseSetup() {}
-
+record NodeLeaseSetup(NodeLeaseService workers, MemberReachability members) {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_NANOS = 2_000_000;
 
-    /** Returns when this node has its lease, without which it answers nothing; the result renews workers' leases. */
-    static LocalLeaseService start(
+    /** Returns when this node has its lease, without which it answers nothing. */
+    static NodeLeaseSetup start(
             ActorSystem<?> system,
             Config config,
             String node,
@@ -51,7 +51,7 @@ final class NodeLeaseSetup {
         WorkerHeartbeats workers = new WorkerHeartbeats(System::nanoTime);
         LocalVote vote = new LocalVote(settings, workers, System::nanoTime, context.clock());
         Voters voters = new Voters(Cluster.get(system), failover);
-        LeaseQuestions questions = new LeaseQuestions(voters, vote);
+        LeaseQuestions questions = new LeaseQuestions(voters, vote, settings);
         failover.replicated().thenAccept(questions::open);
         // On threads of their own: behind all the requests of a busy node, renewals would come too late.
         Props own = DispatcherSelector.fromConfig("troupe.lease.dispatcher");
@@ -79,7 +79,7 @@ final class NodeLeaseSetup {
                         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
                         "restart-grace",
                         () -> graces.beforeStop(node).thenApply(granted -> Done.getInstance()));
-        return new LocalLeaseService(renewer, settings, voters, vote, workers, graces);
+        return new NodeLeaseSetup(new LocalLeaseService(renewer, settings, voters, vote, workers, graces), questions);
     }
 
     static StopAfter defaultStopAfter(ActorSystem<?> system) {

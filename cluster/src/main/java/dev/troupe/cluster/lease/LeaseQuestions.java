@@ -1,16 +1,22 @@
 package dev.troupe.cluster.lease;
 
 import dev.troupe.api.Failures;
+import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.Topic;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.Member;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Carries the votes on the leases of nodes between the members of a replicated journal. Messages of actors would share one queue and
  * one connection with all requests to entities. Thread-safe.
  */
-public final class LeaseQuestions {
+public final class LeaseQuestions implements MemberReachability {
     /** The role of the members that answer them. */
     public static final String ROLE = "lease-questions";
 
@@ -28,6 +34,14 @@ public final class LeaseQuestions {
 
     private final Voters voters;
     private final LocalVote vote;
+    private final Duration duration;
+
+    /** For each member's node, when the last renewal ends to which this voter has agreed, by {@link System#nanoTime}. */
+    private final Map<String, Long> ownEnds = new ConcurrentHashMap<>();
+
+    /** The same for all voters that answer. */
+    private final Map<String, Long> knownEnds = new ConcurrentHashMap<>();
+
     private volatile @Nullable JournalGroup group;
 
     /**
@@ -37,18 +51,24 @@ public final class LeaseQuestions {
      */
     record Renewals(List<String> members, Map<String, Long> workers) {}
 
-    /** @param votes false from a listener, which only needs the heartbeats of the workers */
-    record Agreement(boolean votes, Set<String> nodes) {}
+    /**
+     * A member's answer.
+     *
+     * @param votes false from a listener, which only needs the heartbeats of the workers
+     * @param leftNanos how long the renewals of members still last to which it has agreed
+     */
+    record Agreement(boolean votes, Set<String> nodes, Map<String, Long> leftNanos) {}
 
-    public LeaseQuestions(Voters voters, LocalVote vote) {
+    public LeaseQuestions(Voters voters, LocalVote vote, LeaseSettings settings) {
         this.voters = voters;
         this.vote = vote;
+        this.duration = settings.duration();
     }
 
     /** This node has become a member. */
     public void open(JournalGroup joined) {
-        joined.questions().answer(TOPIC, this::decide);
         group = joined;
+        joined.questions().answer(TOPIC, this::answer);
     }
 
     /** Whether all control nodes answer them. */
@@ -56,11 +76,34 @@ public final class LeaseQuestions {
         return group != null && voters.allHave(ROLE);
     }
 
-    /** This node's vote. */
-    Agreement decide(Renewals renewals) {
+    private Agreement answer(Renewals renewals) {
+        Set<String> agreed = agreed(renewals, this::deservesLease, voters, vote);
+        long now = System.nanoTime();
+        renewals.members().stream()
+                .filter(agreed::contains)
+                .forEach(node -> ownEnds.put(node, now + duration.toNanos()));
+        ownEnds.values().removeIf(end -> end - now < 0);
+        Map<String, Long> left = new HashMap<>(ownEnds);
+        left.replaceAll((_, end) -> end - now);
+        return new Agreement(voters.includeSelf(), agreed, left);
+    }
+
+    /** Gossip calls both ends of a broken link unreachable, and a member whose heartbeats are late. Only the log gives one up. */
+    private boolean deservesLease(String node) {
+        return voters.isReachableMember(node) || (voters.member(node) instanceof Member member && isAdmitted(member));
+    }
+
+    private boolean isAdmitted(Member member) {
+        return Objects.requireNonNull(group)
+                .state()
+                .admits(member.uniqueAddress().longUid());
+    }
+
+    /** This node's vote. @param deserving says which members may have a lease */
+    static Set<String> agreed(Renewals renewals, Predicate<String> deserving, Voters voters, LocalVote vote) {
         Set<String> agreed = new HashSet<>();
         for (String member : renewals.members()) {
-            if (voters.isReachableMember(member) && vote.agrees(member)) {
+            if (deserving.test(member) && vote.agrees(member)) {
                 agreed.add(member);
             }
         }
@@ -69,7 +112,7 @@ public final class LeaseQuestions {
                 agreed.add(worker);
             }
         });
-        return new Agreement(voters.includeSelf(), agreed);
+        return agreed;
     }
 
     /**
@@ -77,20 +120,38 @@ public final class LeaseQuestions {
      *
      * @param counted receives the nodes to which a voter agrees
      */
-    CompletableFuture<Void> ask(Renewals renewals, Duration timeout, Consumer<Set<String>> counted) {
+    CompletableFuture<Void> ask(Renewals renewals, Consumer<Set<String>> counted) {
         JournalGroup asked = Objects.requireNonNull(group);
         Set<String> members = asked.roles().electorate();
         asked.state().wanted().forEach(member -> members.add(member.id()));
         return CompletableFuture.allOf(members.stream()
                 .map(member -> asked.questions()
-                        .ask(member, TOPIC, renewals, timeout)
+                        .ask(member, TOPIC, renewals, duration)
                         .whenComplete((answer, failure) -> {
                             if (failure != null) {
                                 LOG.debug("{} does not vote on leases: {}", member, Failures.text(failure));
                             } else if (answer.votes()) {
+                                answer.leftNanos().forEach(this::lasts);
                                 counted.accept(answer.nodes());
                             }
                         }))
                 .toArray(CompletableFuture[]::new));
+    }
+
+    private void lasts(String node, long nanos) {
+        knownEnds.merge(node, System.nanoTime() + nanos, (one, other) -> one - other > 0 ? one : other);
+    }
+
+    /**
+     * Whether a member cannot have the API's address: the log has declared it down, or no voter has renewed its lease. This node's
+     * own view is not enough, because both ends of a broken link would take the address.
+     */
+    @Override
+    public boolean isUnreachable(Member member, CurrentClusterState state) {
+        if (!areUnderstood()) {
+            return voters.isUnreachable(member, state);
+        }
+        Long end = knownEnds.get(Voters.nameOf(member));
+        return !isAdmitted(member) || (end != null && end - System.nanoTime() < 0);
     }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.cluster.lease;
 
 import dev.troupe.api.ApiException;
-import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.node.NodeLeaseService;
 import java.time.Duration;
@@ -12,12 +11,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
-import org.apache.pekko.cluster.Member;
 import org.slf4j.LoggerFactory;
 
 /** Renews workers' leases through this control node's renewer, or by itself if it is the only control node. */
-public final class LocalLeaseService implements NodeLeaseService, MemberReachability {
+public final class LocalLeaseService implements NodeLeaseService {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(LocalLeaseService.class), "node-lease");
 
@@ -90,11 +87,5 @@ public final class LocalLeaseService implements NodeLeaseService, MemberReachabi
     @Override
     public Optional<Instant> lastRenewal(String node) {
         return vote.lastAgreed(node);
-    }
-
-    /** Without its lease a member has lost the API's address, although the others may still wait for its JVM. */
-    @Override
-    public boolean isUnreachable(Member member, CurrentClusterState state) {
-        return voters.isUnreachableOr(vote::hasRunOut, member, state);
     }
 }

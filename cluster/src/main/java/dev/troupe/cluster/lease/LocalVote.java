@@ -13,26 +13,20 @@ public final class LocalVote {
     private final FencedNodes fences;
     private final WorkerHeartbeats workers;
     private final InstantSource clock;
-    private final LongSupplier nanoTime;
-    private final long leaseNanos;
-    private final Map<String, Agreed> agreedAt = new HashMap<>();
-
-    private record Agreed(Instant time, long nanos) {}
+    private final Map<String, Instant> agreedAt = new HashMap<>();
 
     /** @param workers records the heartbeats of workers */
     public LocalVote(LeaseSettings settings, WorkerHeartbeats workers, LongSupplier nanoTime, InstantSource clock) {
         this.fences = new FencedNodes(settings.fenceLasting(), nanoTime);
         this.workers = workers;
         this.clock = clock;
-        this.nanoTime = nanoTime;
-        this.leaseNanos = settings.duration().toNanos();
     }
 
     synchronized boolean agrees(String node) {
         if (fences.hold(node)) {
             return false;
         }
-        agreedAt.put(node, new Agreed(clock.instant(), nanoTime.getAsLong()));
+        agreedAt.put(node, clock.instant());
         return true;
     }
 
@@ -55,12 +49,6 @@ public final class LocalVote {
     }
 
     synchronized Optional<Instant> lastAgreed(String node) {
-        return Optional.ofNullable(agreedAt.get(node)).map(Agreed::time);
-    }
-
-    /** Whether the last renewal to which this node has agreed is over. */
-    synchronized boolean hasRunOut(String node) {
-        Agreed last = agreedAt.get(node);
-        return last != null && nanoTime.getAsLong() - last.nanos() > leaseNanos;
+        return Optional.ofNullable(agreedAt.get(node));
     }
 }

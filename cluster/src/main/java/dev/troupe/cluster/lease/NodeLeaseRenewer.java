@@ -181,8 +181,7 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
     private void send(long ballot, LeaseQuestions.Renewals question, NodeLeaseVoter.Command message) {
         if (questions.areUnderstood()) {
             ActorRef<Command> self = getContext().getSelf();
-            lastQuestions = questions.ask(
-                    question, settings.duration(), nodes -> self.tell(new Answer(ballot, nodes::contains)));
+            lastQuestions = questions.ask(question, nodes -> self.tell(new Answer(ballot, nodes::contains)));
         } else {
             tellVoters(message);
         }

@@ -26,7 +26,6 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
 
     private final Voters voters;
     private final LocalVote vote;
-    private final LeaseQuestions rules;
 
     /** Messages of this actor. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -85,7 +84,6 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
         super(context);
         this.voters = voters;
         this.vote = vote;
-        this.rules = new LeaseQuestions(voters, vote);
         context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
     }
 
@@ -123,8 +121,8 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     }
 
     private List<String> agreed(List<String> members, Map<String, Long> workers) {
-        return List.copyOf(
-                rules.decide(new LeaseQuestions.Renewals(members, workers)).nodes());
+        return List.copyOf(LeaseQuestions.agreed(
+                new LeaseQuestions.Renewals(members, workers), voters::isReachableMember, voters, vote));
     }
 
     private <T> void answer(ActorRef<T> asker, T answer) {

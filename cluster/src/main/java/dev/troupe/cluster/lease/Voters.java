@@ -1,6 +1,5 @@
 package dev.troupe.cluster.lease;
 
-import java.util.function.Predicate;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -70,19 +69,25 @@ public final class Voters {
         return member != null && !electorate.isUnreachable(member, cluster.state());
     }
 
-    /** Whether gossip has given the member up, or the name of its node fulfils the condition. */
-    boolean isUnreachableOr(Predicate<String> condition, Member member, CurrentClusterState state) {
-        return electorate.isUnreachable(member, state)
-                || member.getRoles().stream()
-                        .anyMatch(role ->
-                                role.startsWith(NAME_ROLE) && condition.test(role.substring(NAME_ROLE.length())));
+    boolean isUnreachable(Member member, CurrentClusterState state) {
+        return electorate.isUnreachable(member, state);
+    }
+
+    /** The name of a member's node. */
+    static String nameOf(Member member) {
+        return member.getRoles().stream()
+                .filter(role -> role.startsWith(NAME_ROLE))
+                .map(role -> role.substring(NAME_ROLE.length()))
+                .findAny()
+                .orElse("");
     }
 
     String selfAddress() {
         return cluster.selfMember().address().toString();
     }
 
-    private @Nullable Member member(String node) {
+    @Nullable
+    Member member(String node) {
         String role = NAME_ROLE + node;
         for (Member member : cluster.state().getMembers()) {
             if (member.hasRole(role)) {

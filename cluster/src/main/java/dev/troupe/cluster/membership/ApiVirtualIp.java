@@ -51,7 +51,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
 
     static final ServiceKey<Command> KEY = WireMessage.serviceKey("troupe-shared-address");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    private static final Duration SOON = Duration.ofMillis(20);
+    private static final Duration SOON = Duration.ofMillis(50);
 
     /** How long a new holder repeats its announcement: longer than the old one may keep the address. */
     private static final Duration ANNOUNCE_FOR = Duration.ofSeconds(20);
@@ -97,8 +97,11 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
 
     private record Look() implements Command {}
 
-    /** The cluster's state follows its events a moment later. */
+    /** Repeated while a member is unreachable, because the decision about it may come at any moment. */
     private record LookSoon() implements Command {}
+
+    /** The state of the cluster shows it a moment later. */
+    private record ReachabilityChanged() implements Command {}
 
     private record Offers(Set<ActorRef<Command>> refs) implements Command {}
 
@@ -186,7 +189,8 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 Receptionist.Listing.class, listing -> new Offers(Set.copyOf(listing.getServiceInstances(KEY))));
         context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
         Class<ClusterEvent.ReachabilityEvent> changes = ClusterEvent.ReachabilityEvent.class;
-        cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(changes, _ -> new LookSoon()), changes));
+        cluster.subscriptions()
+                .tell(Subscribe.create(context.messageAdapter(changes, _ -> new ReachabilityChanged()), changes));
         timers.startTimerWithFixedDelay(new Look(), POLL_INTERVAL);
     }
 
@@ -207,7 +211,8 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 look();
                 announceAgain();
             }
-            case LookSoon soon -> timers.startSingleTimer(soon, new Look(), SOON);
+            case ReachabilityChanged changed -> timers.startSingleTimer(new LookSoon(), SOON);
+            case LookSoon soon -> look();
             case Offers(var refs) -> {
                 offers = refs;
                 look();
@@ -288,6 +293,9 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     }
 
     private void look() {
+        if (!cluster.state().getUnreachable().isEmpty()) {
+            timers.startSingleTimer(new LookSoon(), SOON);
+        }
         boolean leased = lease.valid();
         if (leased) {
             leasedAt = System.nanoTime();

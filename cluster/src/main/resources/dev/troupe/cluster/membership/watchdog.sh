@@ -115,13 +115,16 @@ restarting=false
 rest=''
 if [ -n "$follows" ]; then jvm=$follows; else start "$@"; fi
 
-# Removes the shared address from its network device.
+# Removes the shared address from its network device. It first resets the connections to it, if the kernel can do that:
+# their clients would wait for answers that can no longer reach them.
 withdraw() {
   local device
   local single=$address/32
   case $address in *:*) single=$address/128 ;; esac
   device=$(ip -o addr show to "$single" | awk 'NR == 1 { print $2 }')
-  [ -z "$device" ] || ip addr del "$single" dev "$device" 2>/dev/null
+  [ -n "$device" ] || return 0
+  ss --kill --tcp --numeric src "[$address]" >/dev/null
+  ip addr del "$single" dev "$device" 2>/dev/null
 }
 
 while :; do

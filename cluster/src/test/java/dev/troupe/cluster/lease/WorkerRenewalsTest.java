@@ -83,7 +83,7 @@ class WorkerRenewalsTest {
             votes.forEach(vote -> kit.spawn(NodeLeaseVoter.create(voters, vote)));
             LocalNodeLease own = new LocalNodeLease(System::nanoTime);
             renewer = kit.spawn(NodeLeaseRenewer.create(
-                    "c", own, SETTINGS, voters, new LeaseQuestions(voters, votes.getFirst()), _ -> {}));
+                    "c", own, SETTINGS, voters, new LeaseQuestions(voters, votes.getFirst(), SETTINGS), _ -> {}));
             InMemoryCluster objects = new InMemoryCluster(clock);
             var context = new Controller.Context(objects, objects, new RecordedEvents(), clock);
             service = new LocalLeaseService(

@@ -151,6 +151,30 @@ class ITHighAvailability {
 
     @Test
     @Order(3)
+    void aBrokenLinkCostsOneOfItsEndsAndTheOtherKeepsItsLease() throws IOException {
+        String leader = leader();
+        String follower = others(leader).getFirst();
+        long leases = logged(leader, "the lease of this node has expired");
+        long restarts = logged(follower, "this node restarts");
+        local.host(leader).loseFrom(List.of(follower));
+        local.host(follower).loseFrom(List.of(leader));
+
+        awaitTrue("the follower restarts", () -> logged(follower, "this node restarts") > restarts);
+        write(leader, "with a broken link");
+
+        NODES.forEach(node -> local.host(node).hear());
+        awaitWhole();
+        assertThat(logged(leader, "the lease of this node has expired")).isEqualTo(leases);
+    }
+
+    private long logged(String node, String text) throws IOException {
+        return Files.readAllLines(cluster.directory().resolve(node).resolve("node.log")).stream()
+                .filter(line -> line.contains(text))
+                .count();
+    }
+
+    @Test
+    @Order(4)
     void theObjectsOfAJvmThatEndsMoveButItsPodsStayReady() {
         awaitTrue("its pod is Ready", () -> Conditions.isTrue(pod("node-2"), "Ready"));
         JsonNode before = Conditions.find(pod("node-2"), "Ready");
@@ -170,7 +194,7 @@ class ITHighAvailability {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void withoutAMajorityWritesFailAndPodsRunUntilItIsBack() {
         cluster.node("node-3").crash();
 
@@ -196,7 +220,7 @@ class ITHighAvailability {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aDeletedNodeLeavesTheJournal() {
         String leaving = leader();
         String staying = others(leaving).getFirst();
@@ -214,7 +238,7 @@ class ITHighAvailability {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void oneSurvivorBecomesAClusterAgain() {
         List<String> running =
                 NODES.stream().filter(node -> cluster.node(node).isRunning()).toList();

@@ -60,16 +60,7 @@ final class Network {
 
             @Override
             public CompletableFuture<?> append(String address, String group, byte[] entry, Duration timeout) {
-                long queued = Math.min(from.congestedUntil - scenario.now(), 5 * SECOND);
-                if (queued <= 0) {
-                    return call(address, timeout, log -> log.append(entry));
-                }
-                CompletableFuture<Void> sent =
-                        CompletableFuture.runAsync(() -> {}, task -> clock.post(from.random.nextLong(queued), task));
-                return clock.orTimeout(
-                        sent.thenCompose(_ -> call(address, timeout, log -> log.append(entry)))
-                                .copy(),
-                        timeout);
+                return queued(from, clock).thenCompose(_ -> call(address, timeout, log -> log.append(entry)));
             }
 
             @Override
@@ -114,6 +105,13 @@ final class Network {
                 // There are no connections.
             }
         };
+    }
+
+    /** Completes when a command has passed the queues of its sender. */
+    private CompletableFuture<Void> queued(ControlMachine from, JvmClock clock) {
+        long longest = Math.min(from.congestedUntil - scenario.now(), 5 * SECOND);
+        return CompletableFuture.runAsync(
+                () -> {}, longest > 0 ? task -> clock.post(from.random.nextLong(longest), task) : Runnable::run);
     }
 
     private static String group(ModelLog log) {

@@ -29,7 +29,7 @@ final class Overload {
 
     /** Returns the time at which it is over; 0 in most runs, which have none. */
     long schedule() {
-        if (random.nextInt(6) > 0) {
+        if (random.nextInt(drill ? 3 : 6) > 0) {
             return 0;
         }
         long at = drill ? SETTLED : random.nextLong(LONGEST);
