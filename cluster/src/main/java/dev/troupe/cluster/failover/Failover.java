@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -25,7 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
-import org.apache.pekko.remote.FailureDetectorRegistry;
 
 /**
  * Membership for a control node with an embedded database. While it is the only one, nothing of this runs; with an external
@@ -143,18 +141,22 @@ public final class Failover implements Electorate {
     }
 
     /**
-     * A node that was cut off has found all others unreachable. It spreads that when it is back, and gossip repeats it until
-     * the node is removed. Only the log removes members here, so a member that this node hears itself is reachable.
+     * With a replicated journal only the log gives a member up. Gossip calls both ends of a broken link unreachable, and they would
+     * fence each other.
      */
     @Override
     public boolean isUnreachable(Member member, CurrentClusterState state) {
-        if (!state.getUnreachable().contains(member)) {
-            return false;
-        }
-        FailureDetectorRegistry<Address> detector = Cluster.get(system).failureDetector();
-        long admitted = member.uniqueAddress().longUid();
-        return !persistence.group().map(group -> group.state().admits(admitted)).orElse(false)
-                || !detector.isMonitoring(member.address())
-                || !detector.isAvailable(member.address());
+        long other = member.uniqueAddress().longUid();
+        return state.getUnreachable().contains(member)
+                && !persistence
+                        .group()
+                        .map(group -> group.state().admits(other))
+                        .orElse(false);
+    }
+
+    @Override
+    public boolean misses(Member member, CurrentClusterState state) {
+        return state.getUnreachable().contains(member)
+                && !Cluster.get(system).failureDetector().isAvailable(member.address());
     }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.cluster.lease;
 
 import dev.troupe.cluster.membership.MemberReachability;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.Member;
 
 /** Which control nodes vote on the leases of nodes: all that gossip, or the voters of a replicated journal. */
 public interface Electorate extends MemberReachability {
@@ -13,4 +15,9 @@ public interface Electorate extends MemberReachability {
      * @param controlNodes how many are members of the gossip cluster
      */
     int size(int controlNodes);
+
+    /** Whether this node does not hear a member, which may not count as unreachable yet. */
+    default boolean misses(Member member, CurrentClusterState state) {
+        return isUnreachable(member, state);
+    }
 }

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +76,7 @@ public final class LeaseQuestions implements MemberReachability {
     }
 
     private Agreement answer(Renewals renewals) {
-        Set<String> agreed = agreed(renewals, this::deservesLease, voters, vote);
+        Set<String> agreed = agreed(renewals, voters, vote);
         long now = System.nanoTime();
         renewals.members().stream()
                 .filter(agreed::contains)
@@ -88,22 +87,11 @@ public final class LeaseQuestions implements MemberReachability {
         return new Agreement(voters.includeSelf(), agreed, left);
     }
 
-    /** Gossip calls both ends of a broken link unreachable, and a member whose heartbeats are late. Only the log gives one up. */
-    private boolean deservesLease(String node) {
-        return voters.isReachableMember(node) || (voters.member(node) instanceof Member member && isAdmitted(member));
-    }
-
-    private boolean isAdmitted(Member member) {
-        return Objects.requireNonNull(group)
-                .state()
-                .admits(member.uniqueAddress().longUid());
-    }
-
-    /** This node's vote. @param deserving says which members may have a lease */
-    static Set<String> agreed(Renewals renewals, Predicate<String> deserving, Voters voters, LocalVote vote) {
+    /** This node's vote. */
+    static Set<String> agreed(Renewals renewals, Voters voters, LocalVote vote) {
         Set<String> agreed = new HashSet<>();
         for (String member : renewals.members()) {
-            if (deserving.test(member) && vote.agrees(member)) {
+            if (voters.isReachableMember(member) && vote.agrees(member)) {
                 agreed.add(member);
             }
         }
@@ -142,16 +130,10 @@ public final class LeaseQuestions implements MemberReachability {
         knownEnds.merge(node, System.nanoTime() + nanos, (one, other) -> one - other > 0 ? one : other);
     }
 
-    /**
-     * Whether a member cannot have the API's address: the log has declared it down, or no voter has renewed its lease. This node's
-     * own view is not enough, because both ends of a broken link would take the address.
-     */
+    /** Whether a member cannot have the API's address: it is given up, or no voter has renewed its lease. */
     @Override
     public boolean isUnreachable(Member member, CurrentClusterState state) {
-        if (!areUnderstood()) {
-            return voters.isUnreachable(member, state);
-        }
-        Long end = knownEnds.get(Voters.nameOf(member));
-        return !isAdmitted(member) || (end != null && end - System.nanoTime() < 0);
+        Long end = areUnderstood() ? knownEnds.get(Voters.nameOf(member)) : null;
+        return voters.isUnreachable(member, state) || (end != null && end - System.nanoTime() < 0);
     }
 }

@@ -121,8 +121,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     }
 
     private List<String> agreed(List<String> members, Map<String, Long> workers) {
-        return List.copyOf(LeaseQuestions.agreed(
-                new LeaseQuestions.Renewals(members, workers), voters::isReachableMember, voters, vote));
+        return List.copyOf(LeaseQuestions.agreed(new LeaseQuestions.Renewals(members, workers), voters, vote));
     }
 
     private <T> void answer(ActorRef<T> asker, T answer) {

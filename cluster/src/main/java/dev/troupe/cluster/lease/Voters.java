@@ -86,8 +86,7 @@ public final class Voters {
         return cluster.selfMember().address().toString();
     }
 
-    @Nullable
-    Member member(String node) {
+    private @Nullable Member member(String node) {
         String role = NAME_ROLE + node;
         for (Member member : cluster.state().getMembers()) {
             if (member.hasRole(role)) {

@@ -32,6 +32,7 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -46,9 +47,8 @@ import org.slf4j.LoggerFactory;
  * moment, and clients would keep sending to it until their neighbour entries expire.
  */
 public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
-    private static final FailureLog FAILURES =
-            new FailureLog(LoggerFactory.getLogger(ApiVirtualIp.class), "api-address");
-
+    private static final Logger LOG = LoggerFactory.getLogger(ApiVirtualIp.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "api-address");
     static final ServiceKey<Command> KEY = WireMessage.serviceKey("troupe-shared-address");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration SOON = Duration.ofMillis(50);
@@ -78,7 +78,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     private final Supplier<CompletionStage<Void>> drain;
     private final Cluster cluster;
     private final TimerScheduler<Command> timers;
-    private Set<ActorRef<Command>> offers = Set.of();
+    private Offers offers = new Offers(Set.of(), Set.of());
     private boolean offered;
     private long leasedAt = System.nanoTime();
     private long takenAt = System.nanoTime();
@@ -103,7 +103,8 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     /** The state of the cluster shows it a moment later. */
     private record ReachabilityChanged() implements Command {}
 
-    private record Offers(Set<ActorRef<Command>> refs) implements Command {}
+    /** @param reachable by gossip, which omits both ends of a broken link */
+    private record Offers(Set<ActorRef<Command>> all, Set<ActorRef<Command>> reachable) implements Command {}
 
     private record Leave(CompletableFuture<Done> handedOver) implements Command {}
 
@@ -186,7 +187,9 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         this.cluster = Cluster.get(context.getSystem());
         offer(true);
         ActorRef<Receptionist.Listing> listings = context.messageAdapter(
-                Receptionist.Listing.class, listing -> new Offers(Set.copyOf(listing.getServiceInstances(KEY))));
+                Receptionist.Listing.class,
+                listing -> new Offers(
+                        Set.copyOf(listing.getAllServiceInstances(KEY)), Set.copyOf(listing.getServiceInstances(KEY))));
         context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
         Class<ClusterEvent.ReachabilityEvent> changes = ClusterEvent.ReachabilityEvent.class;
         cluster.subscriptions()
@@ -213,8 +216,8 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
             }
             case ReachabilityChanged changed -> timers.startSingleTimer(new LookSoon(), SOON);
             case LookSoon soon -> look();
-            case Offers(var refs) -> {
-                offers = refs;
+            case Offers present -> {
+                offers = present;
                 look();
             }
             case Leave leave -> leave(leave.handedOver());
@@ -231,7 +234,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 draining = false;
                 endHandOver();
                 announcer.give(address);
-                getContext().getLog().info("another node serves the API on {}", address);
+                LOG.info("another node serves the API on {}", address);
                 if (handedOver != null) {
                     handedOver.complete(Done.getInstance());
                 }
@@ -287,7 +290,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     }
 
     private List<ActorRef<Command>> others() {
-        return offers.stream()
+        return offers.reachable().stream()
                 .filter(offer -> !offer.equals(getContext().getSelf()))
                 .toList();
     }
@@ -308,7 +311,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 endHandOver();
             }
             announcer.give(address);
-            getContext().getLog().info("this node has no lease and no longer serves the API on {}", address);
+            LOG.info("this node has no lease and no longer serves the API on {}", address);
         } else if (held && !mine) {
             beginHandOver();
         } else if (held && !draining) {
@@ -316,7 +319,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         } else if (!held && mine && leased) {
             announcer.take(address);
             takenAt = System.nanoTime();
-            getContext().getLog().info("this node serves the API on {}", address);
+            LOG.info("this node serves the API on {}", address);
         }
     }
 
@@ -342,7 +345,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         boolean defers = System.nanoTime() - begun < DEFERENCE.toNanos();
         Member oldest = null;
         for (Member member : state.getMembers()) {
-            boolean offered = offers.stream().anyMatch(offer -> isAt(offer, member));
+            boolean offered = offers.all().stream().anyMatch(offer -> isAt(offer, member));
             boolean counts = !reachability.isUnreachable(member, state)
                     && (offered || (defers && member.hasRole(ClusterFormation.CONTROL_ROLE)));
             if (counts && (oldest == null || member.isOlderThan(oldest))) {

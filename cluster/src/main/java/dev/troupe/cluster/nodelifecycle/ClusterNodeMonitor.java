@@ -217,7 +217,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
         int reachable = 0;
         for (Member member : state.getMembers()) {
             boolean counts = member.hasRole(CONTROL_ROLE) && !electorate.isUnreachable(member, state);
-            reachable += counts ? 1 : 0;
+            reachable += counts && !electorate.misses(member, state) ? 1 : 0;
             if (counts && (oldest == null || member.isOlderThan(oldest))) {
                 oldest = member;
             }

@@ -153,7 +153,11 @@ class ITHighAvailability {
     @Order(3)
     void aBrokenLinkCostsOneOfItsEndsAndTheOtherKeepsItsLease() throws IOException {
         String leader = leader();
-        String follower = others(leader).getFirst();
+        String follower = others(leader).stream()
+                .filter(node -> !cluster.holdsSharedAddress(node))
+                .findFirst()
+                .orElseThrow();
+        long moves = logged(follower, "this node serves the API");
         long leases = logged(leader, "the lease of this node has expired");
         long restarts = logged(follower, "this node restarts");
         local.host(leader).loseFrom(List.of(follower));
@@ -161,6 +165,7 @@ class ITHighAvailability {
 
         awaitTrue("the follower restarts", () -> logged(follower, "this node restarts") > restarts);
         write(leader, "with a broken link");
+        assertThat(logged(follower, "this node serves the API")).isEqualTo(moves);
 
         NODES.forEach(node -> local.host(node).hear());
         awaitWhole();
