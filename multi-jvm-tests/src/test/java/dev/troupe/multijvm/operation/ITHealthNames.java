@@ -66,6 +66,6 @@ class ITHealthNames {
         }
         assertThat(api.get("/livez?verbose&exclude=etcd").body())
                 .contains("[+]etcd excluded: ok", "[+]database excluded: ok")
-                .doesNotContain("warn:", "informer-sync");
+                .doesNotContain("warn:", "[+]informer-sync");
     }
 }

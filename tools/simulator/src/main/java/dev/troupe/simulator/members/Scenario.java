@@ -87,7 +87,7 @@ final class Scenario {
                     time.getAsLong(),
                     4 * time.getAsLong(),
                     random.nextLong(200, 700) * MILLI,
-                    100L << random.nextInt(8),
+                    (drill ? 4L << 20 : 100L) << random.nextInt(8), // a short log would restart a slow member
                     1 + random.nextInt(8),
                     random.nextBoolean(),
                     random.nextInt(5) == 0,
