@@ -159,15 +159,18 @@ class ITHighAvailability {
                 .orElseThrow();
         long moves = logged(follower, "this node serves the API");
         long leases = logged(leader, "the lease of this node has expired");
-        long restarts = logged(follower, "this node restarts");
+        long jvm = cluster.pid(follower);
         local.host(leader).loseFrom(List.of(follower));
         local.host(follower).loseFrom(List.of(leader));
 
-        awaitTrue("the follower restarts", () -> logged(follower, "this node restarts") > restarts);
-        write(leader, "with a broken link");
-        assertThat(logged(follower, "this node serves the API")).isEqualTo(moves);
+        try {
+            awaitTrue("the follower restarts", () -> cluster.pid(follower) != jvm);
+            write(leader, "with a broken link");
+            assertThat(logged(follower, "this node serves the API")).isEqualTo(moves);
+        } finally {
+            NODES.forEach(node -> local.host(node).hear());
+        }
 
-        NODES.forEach(node -> local.host(node).hear());
         awaitWhole();
         assertThat(logged(leader, "the lease of this node has expired")).isEqualTo(leases);
     }
