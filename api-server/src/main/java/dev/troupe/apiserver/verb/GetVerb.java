@@ -8,7 +8,7 @@ import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.concurrent.CompletionStage;
 
-/** Reads one object: from its entity, or from this node's memory if the request contains a revision. */
+/** Reads one object: its newest state, or from this node's memory if the request contains a revision. */
 public final class GetVerb implements AnsweringVerb {
     private final VerbDependencies dependencies;
 
