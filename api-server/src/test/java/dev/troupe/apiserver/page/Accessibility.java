@@ -23,6 +23,8 @@ final class Accessibility {
         if (!browser.evaluate("'axe' in window").asBoolean()) {
             browser.evaluate(RULES);
         }
+        // The page dims a view while it reads another point in time.
+        browser.awaitTrue("document.querySelector('[aria-busy=true]') === null");
         browser.prefer("dark");
         check(browser, COLOURS);
         browser.prefer("light");

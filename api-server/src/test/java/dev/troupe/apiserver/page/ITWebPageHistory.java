@@ -78,6 +78,7 @@ class ITWebPageHistory extends PageInBrowser {
             go(view);
             browser.awaitText("Some history is missing: some changes of pods between the revisions 1 and 9");
         }
+        awaitRows("web");
         checkView();
         browser.click("Compare");
         browser.awaitTrue("document.querySelector('.time-view .missing') !== null");
