@@ -34,6 +34,7 @@
     <module>admission</module>
     <module>node-actor</module>
     <module>api-server</module>
+    <module>history</module>
     <module>workload-actor</module>
     <module>scheduler-actor</module>
     <module>service-lb</module>
@@ -244,6 +245,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>scheduler-actor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>history</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -2,7 +2,6 @@ import { useEffect, useId, useState } from "preact/hooks";
 import { Refusal } from "../api/api";
 import { useCluster } from "../shell/context";
 import { timeText } from "./scale";
-import { parseMoment } from "./typed-moment";
 
 interface Props {
   /** null for the present */
@@ -26,9 +25,9 @@ export function MomentField({ time, begins, choose }: Props) {
     event.preventDefault();
     if (typed === null) return;
     try {
-      const moment = parseMoment(typed || "now", Date.now());
-      const meant =
-        "time" in moment ? moment.time : Date.parse((await now.json<{ time: string }>(`/troupe/at?at=${moment.revision}`)).time);
+      const query = new URLSearchParams({ at: typed || "now", zone: Intl.DateTimeFormat().resolvedOptions().timeZone });
+      const found = await now.json<{ time: string; present?: boolean }>(`/troupe/at?${query}`);
+      const meant = found.present ? Date.now() : Date.parse(found.time);
       if (meant < begins) throw new Error(`That is ${timeText(meant)}, and the history begins at ${timeText(begins)}.`);
       reset();
       choose(meant);

@@ -20,7 +20,7 @@ export interface UndoStep extends Place {
   message?: string;
 }
 
-/** What `troupe ui` answers: see UndoCall.java. */
+/** What the server answers: see UndoRoute.java. */
 export interface UndoAnswer extends Incomplete {
   steps: UndoStep[];
   notes: (Place & { type: "conflict" | "lost" | "left"; message: string })[];

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Refusal, reason } from "../api/api";
+import { reason } from "../api/api";
 import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
 import { Store, useStore } from "../api/store";
@@ -61,28 +61,25 @@ export function OpenUndo() {
   ) : null;
 }
 
-/** Shows the plan that `troupe ui` makes, and has it written when the user confirms. */
+/** Shows the plan that the server makes, and has it written when the user confirms. */
 function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outcome?: Outcome; onClose: () => void }) {
   const { now, moment } = useCluster();
   const [answer, setAnswer] = useState(outcome?.answer ?? null);
   const [problem, setProblem] = useState(outcome?.problem ?? "");
   const [isBusy, setBusy] = useState(!outcome);
   const isClosed = useRef(false);
-  const [hasPlanner, setHasPlanner] = useState(true);
   const call = async (confirmed?: string) => {
     setBusy(true);
     setProblem("");
     const result: Outcome = { options, answer, problem: "" };
     try {
-      const next: UndoAnswer = await (await now.post("/ui/undo", { ...options, confirmed })).json();
+      const next: UndoAnswer = await (await now.post("/troupe/undo", { ...options, confirmed })).json();
       result.answer = next;
       if (next.interrupted) result.problem = `The undo was interrupted: ${next.interrupted}`;
       else if (confirmed && !next.written)
         result.problem = "Nothing was changed, because the plan is no longer the same. This is the new one.";
     } catch (failure) {
-      // A control node knows no such path, and says so in one of these ways.
-      if (!confirmed && failure instanceof Refusal && [401, 403, 404, 405].includes(failure.code)) setHasPlanner(false);
-      else result.problem = confirmed ? `The undo may be unfinished: ${reason(failure)}` : reason(failure);
+      result.problem = confirmed ? `The undo may be unfinished: ${reason(failure)}` : reason(failure);
     }
     if (confirmed && isClosed.current && (result.problem !== "" || !isComplete(result.answer)))
       unseen.set([...unseen.value, result]);
@@ -102,11 +99,6 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
   return (
     <Dialog title="Undo" onClose={onClose}>
       <div class="undo">
-        {!hasPlanner && (
-          <p>
-            The plan of an undo is made on your machine. Open this page with <code>troupe ui</code> to undo here.
-          </p>
-        )}
         <Missing notes={answer?.missing} />
         {answer ? <Plan answer={answer} /> : isBusy && <Empty>Making the plan…</Empty>}
         <Problem text={problem} />

@@ -11,14 +11,12 @@ import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.gateway.NodeGateway;
-import dev.troupe.apiserver.history.HistoryHandler;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.monitoring.RequestMetrics;
 import dev.troupe.apiserver.monitoring.RequestTraces;
 import dev.troupe.apiserver.page.WebPage;
-import dev.troupe.apiserver.past.PastApi;
-import dev.troupe.apiserver.past.PastPath;
+import dev.troupe.apiserver.request.PastPath;
 import dev.troupe.apiserver.request.RequestTimeout;
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.apiserver.resource.ServedResource;
@@ -71,8 +69,7 @@ final class ApiHandler {
     private final NonResourceRoutes paths;
     private final Aggregator aggregator;
     private final RemoteGroups remoteGroups;
-    private final HistoryHandler history;
-    private final PastApi pastApi;
+    private final HistoryApi history;
     private final JoinEndpoint joins;
     private final NodeGateway gateway;
     private final Executor workers;
@@ -90,8 +87,8 @@ final class ApiHandler {
             NonResourceRoutes paths,
             Aggregator aggregator,
             RemoteGroups remoteGroups,
-            HistoryHandler history,
-            PastApi pastApi,
+            HistoryApi history,
+            
             JoinEndpoint joins,
             NodeGateway gateway,
             Executor workers,
@@ -108,7 +105,6 @@ final class ApiHandler {
         this.aggregator = aggregator;
         this.remoteGroups = remoteGroups;
         this.history = history;
-        this.pastApi = pastApi;
         this.joins = joins;
         this.gateway = gateway;
         this.workers = workers;
@@ -214,13 +210,13 @@ final class ApiHandler {
                         .refusal(caller, past.request(), query)
                         .or(() -> authorizer.refusal(caller, asked, query)));
         authorizer.check(caller, past.request(), query);
-        if (PastApi.isAboutTheCaller(info)) {
+        if (PastPath.isAboutTheCaller(info)) {
             serveInTurn(requestContext, info, method, caller);
             return;
         }
-        PastApi.requireReading(info, past);
+        past.requireReading(info);
         authorizer.check(caller, asked, query);
-        pastApi.serve(
+        history.servePast(
                 past,
                 info,
                 caller,

@@ -104,14 +104,14 @@ public final class ApiServer {
         });
         ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
         Wiring wiring = new Wiring(settings, ports, auditor == null ? AuditAnnotations.NONE : auditor, workers, vertx);
-        ClientCertificates certificates = new ClientCertificates(ports.pki().trusted(), ports.clock());
+        ClientCertificates certificates = wiring.certificates();
         HttpServerOptions options = options(settings, ports, certificates);
         AuthorityWatch authorities = new AuthorityWatch(certificates, wiring.revoked());
         AtomicInteger port = new AtomicInteger();
         return vertx.deployVerticle(
                         () -> new Listener(
                                 options,
-                                wiring.handler(certificates, connections, flows, auditor),
+                                wiring.handler(connections, flows, auditor),
                                 connections,
                                 authorities,
                                 port),

@@ -33,7 +33,7 @@ import java.time.InstantSource;
  * @param leases renews the leases of workers, and reports the last renewals of all nodes
  * @param checks the checks of the health endpoints
  * @param cipher decrypts what only API servers may use
- * @param planner says what would follow from a change
+ * @param historyApi serves the past, undo and plans
  */
 public record ApiServerPorts(
         Kinds kinds,
@@ -52,43 +52,6 @@ public record ApiServerPorts(
         HealthChecks checks,
         ControlNodeCipher cipher,
         InstantSource clock,
-        Planner planner) {
+        HistoryApi.Factory historyApi) {
 
-    /** For a server that makes no plans. */
-    public ApiServerPorts(
-            Kinds kinds,
-            Pki pki,
-            Tokens tokens,
-            IssuerDocuments issuer,
-            ObjectClient objects,
-            ChangeFeed feed,
-            RbacIndex roles,
-            HookTable hooks,
-            ClusterHistory history,
-            NodeAccess nodes,
-            NodeTrust link,
-            NodeJoinService admission,
-            NodeLeaseService leases,
-            HealthChecks checks,
-            ControlNodeCipher cipher,
-            InstantSource clock) {
-        this(
-                kinds,
-                pki,
-                tokens,
-                issuer,
-                objects,
-                feed,
-                roles,
-                hooks,
-                history,
-                nodes,
-                link,
-                admission,
-                leases,
-                checks,
-                cipher,
-                clock,
-                Planner.NONE);
-    }
 }

@@ -1,5 +1,9 @@
 package dev.troupe.apiserver;
 
+import dev.troupe.apiserver.node.LogTails;
+
+import dev.troupe.authentication.Tokens;
+
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.admission.AuditAnnotations;
 import dev.troupe.admission.NodeRestriction;
@@ -14,26 +18,15 @@ import dev.troupe.apiserver.aggregation.Aggregator;
 import dev.troupe.apiserver.aggregation.ApiServiceChecks;
 import dev.troupe.apiserver.aggregation.RemoteGroups;
 import dev.troupe.apiserver.audit.Auditor;
-import dev.troupe.apiserver.blame.BlameRoute;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.gateway.NodeGateway;
 import dev.troupe.apiserver.health.ComponentStatusVerb;
 import dev.troupe.apiserver.health.HealthHandler;
-import dev.troupe.apiserver.history.HistoryHandler;
-import dev.troupe.apiserver.history.HistoryParts;
-import dev.troupe.apiserver.history.HistoryRoute;
-import dev.troupe.apiserver.history.KeptRoute;
-import dev.troupe.apiserver.history.MarksRoute;
-import dev.troupe.apiserver.history.VersionsRoute;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.node.NodeClients;
-import dev.troupe.apiserver.past.Catalogs;
-import dev.troupe.apiserver.past.MomentRoute;
-import dev.troupe.apiserver.past.PastApi;
-import dev.troupe.apiserver.policy.PolicyTrialRoute;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.proxy.ProxyVerb;
 import dev.troupe.apiserver.render.Renderers;
@@ -42,7 +35,6 @@ import dev.troupe.apiserver.resourcemetrics.MetricsVerb;
 import dev.troupe.apiserver.review.Review;
 import dev.troupe.apiserver.review.ReviewVerb;
 import dev.troupe.apiserver.review.Reviews;
-import dev.troupe.apiserver.simulation.PlanRoute;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.apiserver.verb.BindingVerb;
 import dev.troupe.apiserver.verb.ConnectVerb;
@@ -63,7 +55,6 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
-import dev.troupe.apiserver.why.WhyRoute;
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authentication.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
@@ -99,8 +90,9 @@ final class Wiring {
     private final RevokedCertificates revoked;
     private final ResourceMetrics metrics;
     private final Aggregator aggregator;
-    private final HistoryHandler history;
-    private final PastApi past;
+    private final HistoryApi history;
+ private final Loopback loopback;
+ private final ClientCertificates certificates;
     private final RemoteGroups remoteGroups = new RemoteGroups();
 
     Wiring(
@@ -112,6 +104,8 @@ final class Wiring {
         this.settings = settings;
         this.ports = ports;
         this.revoked = new RevokedCertificates(ports.feed());
+this.certificates = new ClientCertificates(ports.pki().trusted(), ports.clock());
+this.loopback = new Loopback(settings.host(), ports, () -> authenticator(ports.tokens()));
         this.authorizer = new Authorizer(settings.fullAccessGroups(), ports.feed(), ports.roles());
         AdmissionChain admission = AdmissionChain.before(
                 new EvictionClient(ports.objects(), ports.feed()),
@@ -150,11 +144,10 @@ final class Wiring {
                 settings.watchQueueEvents(),
                 workers);
         this.aggregator = new Aggregator(vertx, ports.feed(), resources, ports.cipher(), settings.nativeTls());
-        this.past = past(reviews, address);
         addObjects();
         addSubresources();
         NodeClients clients = new NodeClients(vertx, ports.link(), ports.clock());
-        this.history = history(workers, clients);
+        this.history = history(clients, address);
         addStreams(vertx, clients, admission.connections());
         this.metrics = clients.metrics(ports.nodes(), ports.feed());
         addUnstored(reviews);
@@ -182,43 +175,15 @@ final class Wiring {
                 ports.feed());
     }
 
-    private HistoryHandler history(Executor workers, NodeClients clients) {
-        HistoryParts parts = historyParts(workers);
-        Map<String, HistoryRoute> routes = new HashMap<>();
-        routes.put("get at", new MomentRoute(parts));
-        routes.put("get blame", new BlameRoute(parts));
-        routes.put("get kept", new KeptRoute(parts));
-        routes.put("get versions", new VersionsRoute(parts));
-        routes.put("get marks", new MarksRoute(parts));
-        routes.put("get why", new WhyRoute(parts, clients.logTails(ports.nodes(), ports.feed())));
-        routes.put(
-                "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()));
-        routes.put("post plan", new PlanRoute(ports.planner()));
-        return new HistoryHandler(parts, routes);
-    }
 
-    private PastApi past(List<Review> reviews, String address) {
-        List<KindDefinition> ofCaller = reviews.stream()
-                .map(Review::kind)
-                .filter(kind -> PastApi.ABOUT_THE_CALLER.contains(kind.resource()))
-                .toList();
-        Catalogs catalogs = new Catalogs(
-                ports.history(),
-                kinds -> new ResourceRegistry(
-                        kinds, ofCaller, List.of(), ports.hooks().conversions(), ports.feed()),
-                served -> new NonResourceRoutes(
-                        new HealthHandler(ports.checks()),
-                        served,
-                        OpenApiDocuments.builtIn(),
-                        address,
-                        ports.issuer(),
-                        (_, document) -> document));
-        return new PastApi(historyParts(dependencies.workers()), catalogs, dependencies, watches());
-    }
+private HistoryApi history(NodeClients clients, String address) {
+LogTails logs = clients.logTails(ports.nodes(), ports.feed());
+return ports.historyApi().create(new HistoryApi.ServerParts(ports, authorizer, dependencies, watches(), logs, loopback, address));
+}
 
-    private HistoryParts historyParts(Executor workers) {
-        return new HistoryParts(ports.history(), authorizer, ports.feed(), ports.kinds(), ports.clock(), workers);
-    }
+private Authenticator authenticator(Tokens tokens) {
+return new Authenticator(certificates, revoked, tokens, ports.clock());
+}
 
     private WatchSettings watches() {
         return new WatchSettings(settings.bookmarkSeconds(), settings.minWatchSeconds(), settings.watchQueueEvents());
@@ -290,9 +255,9 @@ final class Wiring {
 
     /** Creates the handler for one event loop. */
     ApiHandler handler(
-            ClientCertificates certificates, Connections connections, FlowControl flows, @Nullable Auditor auditor) {
+            Connections connections, FlowControl flows, @Nullable Auditor auditor) {
         return new ApiHandler(
-                new Authenticator(certificates, revoked, ports.tokens(), ports.clock()),
+                authenticator(loopback.or(ports.tokens())),
                 authorizer,
                 resources,
                 verbs,
@@ -300,7 +265,6 @@ final class Wiring {
                 aggregator,
                 remoteGroups,
                 history,
-                past,
                 new JoinEndpoint(ports.admission(), dependencies.workers()),
                 gateway,
                 dependencies.workers(),
@@ -313,4 +277,6 @@ final class Wiring {
     RevokedCertificates revoked() {
         return revoked;
     }
+
+ClientCertificates certificates() { return certificates; }
 }

@@ -42,9 +42,9 @@ public final class FakeHistory implements ClusterHistory {
     public final Map<Long, List<StoredObject>> states = new ConcurrentHashMap<>();
 
     public final List<JournalEntry> entries = new ArrayList<>();
-    final List<RevisionRange> asked = new ArrayList<>();
-    final List<VerificationError> differences = new ArrayList<>();
-    volatile boolean brokenBackup;
+    public final List<RevisionRange> asked = new ArrayList<>();
+    public final List<VerificationError> differences = new ArrayList<>();
+    public volatile boolean brokenBackup;
     public volatile KeptContent kept = KeptContent.NONE;
     public volatile JournalSpace space = JournalSpace.NONE;
 

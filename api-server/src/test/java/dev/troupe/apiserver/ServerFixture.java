@@ -1,5 +1,7 @@
 package dev.troupe.apiserver;
 
+import java.util.ServiceLoader;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
@@ -193,8 +195,9 @@ public final class ServerFixture implements AutoCloseable {
                         checks,
                         Map.of("scheduler", () -> health.getOrDefault("scheduler", Optional.empty())),
                         Map.of("planner", "scheduler")),
-                ReversingCipher.INSTANCE,
-                clock);
+                ReversingCipher.INSTANCE, clock,
+ // The tests of the module history register theirs.
+ ServiceLoader.load(HistoryApi.Factory.class).findFirst().orElse(_ -> HistoryApi.NONE));
         server = ApiServer.start(settings, ports).toCompletableFuture().join();
         http = client(pki.admin());
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.api.Json;
 import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.undo.UndoCall;
+import dev.troupe.history.undo.UndoRoute;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands of the past, at a server that says in each answer that history is missing, and has no {@code /troupe/space}. */
 class DroppedHistoryCommandsTest {
     private static final byte[] HEAD = """
-            {"revision":5,"after":5,"upTo":9,"head":9,"path":"/troupe/at/5","missing":["some were dropped"]}
+            {"revision":5,"after":5,"upTo":9,"head":9,"path":"/troupe/at/5","missing":["some were dropped"],\
+            "report":{"missing":["some were dropped"]}}
             """.getBytes(StandardCharsets.UTF_8);
 
     private HttpServer server;
@@ -71,14 +72,6 @@ class DroppedHistoryCommandsTest {
         assertThat(errors(command)).contains("some were dropped");
     }
 
-    @Test
-    void theUndoOfTheWebPageSaysSo() throws IOException {
-        assertThat(UndoCall.answer(
-                                Credentials.read(kubeconfig),
-                                Json.object().put("namespace", "a").put("to", "5"))
-                        .path("missing"))
-                .hasToString("[\"some were dropped\"]");
-    }
 
     @Test
     void anEarlierReleaseIsNamedAsTheCause() {

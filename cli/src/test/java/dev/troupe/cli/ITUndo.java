@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.undo.UndoCall;
+import dev.troupe.history.undo.UndoRoute;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,22 +65,26 @@ class ITUndo {
         return field("Deployment", namespace, "web", "/spec/template/spec/containers/0/image");
     }
 
-    @Test
-    void theWebPageGetsOnlyThePlanWrittenThatItHasShown() throws IOException {
-        admin.namespace("page");
-        admin.apply("test", WEB.formatted("page", "web:1"));
-        ObjectNode call = Json.object().put("object", "deploy/web").put("namespace", "page");
-        call.put("to", Long.toString(cluster.now()));
-        alice.patch("Deployment", "page", "web", "{spec: {template: {spec: {containers: [{name: web, image: b}]}}}}");
-        Credentials user = Credentials.read(cluster.node.etc("k01").resolve("admin.conf"));
+@Test
+void theServerWritesOnlyThePlanThatItHasShown() throws IOException {
+admin.namespace("page");
+admin.apply("test", WEB.formatted("page", "web:1"));
+admin.apply("test", MAP.formatted("notes", "page", "a: one"));
+ObjectNode call = Json.object().put("namespace", "page").put("to", Long.toString(cluster.now()));
+alice.patch("Deployment", "page", "web", "{spec: {template: {spec: {containers: [{name: web, image: b}]}}}}");
+alice.patch("ConfigMap", "page", "notes", "{data: {a: two}}");
+ObjectNode shown = admin.undo(call);
+bob.patch("ConfigMap", "page", "notes", "{data: {a: three}}");
 
-        JsonNode shown = UndoCall.answer(user, call.put("confirmed", "another plan"));
-        assertThat(shown.path("written").asBoolean()).isFalse();
-        assertThat(image("page")).isEqualTo("b");
-        JsonNode done = UndoCall.answer(user, call.put("confirmed", Json.text(shown, "plan")));
-        assertThat(done.path("written").asBoolean()).isTrue();
-        assertThat(image("page")).isEqualTo("web:1");
-    }
+call.put("confirmed", Json.text(shown, "plan"));
+assertThat(admin.undo(call).path("written").asBoolean()).isFalse();
+assertThat(image("page")).isEqualTo("b");
+
+call.setAll(Json.child(shown, "pinned"));
+assertThat(admin.undo(call).path("steps").findValuesAsText("result")).containsExactly("conflict", "done");
+assertThat(image("page")).isEqualTo("web:1");
+assertThat(field("ConfigMap", "page", "notes", "/data/a")).isEqualTo("three");
+}
 
     @Test
     void givesTheDeclaredStateOfAMomentAfterRandomChanges() throws IOException {

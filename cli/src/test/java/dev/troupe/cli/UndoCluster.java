@@ -1,5 +1,7 @@
 package dev.troupe.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,6 +88,11 @@ final class UndoCluster implements AutoCloseable {
             return Terminal.run(
                     ("undo " + arguments.replaceFirst("^troupe undo ", "") + " --kubeconfig=" + kubeconfig).split(" "));
         }
+
+/** As the web page asks for it. */
+ObjectNode undo(ObjectNode options) throws IOException {
+return (ObjectNode) Json.read(api.post("/troupe/undo").body(RestRequest.JSON, options).send().orThrow(options).bytes());
+}
 
         RestResponse get(String kind, String namespace, String name) throws IOException {
             return api.get(path(kind, namespace, name)).send();

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.apiserver.HistoryApi;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.admission.AdmissionChain;
@@ -161,7 +163,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
                 new Yes(),
                 HealthChecks.NONE,
                 ReversingCipher.INSTANCE,
-                clock);
+                clock, _ -> HistoryApi.NONE);
         ApiServer server = ApiServer.start(
                         ApiServerSettings.from(ConfigFactory.parseString("troupe.api { host = 127.0.0.1, port = 0 }")
                                 .withFallback(ConfigFactory.load())),

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.history.HistoryRoutes;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.addons.AddOns;
@@ -284,7 +286,7 @@ final class ControlNodeStart {
                         member.singletons()),
                 access.cipher(),
                 clock,
-                PlannerSetup.of(system, config, layer, clock));
+                new HistoryRoutes(PlannerSetup.of(system, config, layer, clock)));
     }
 
     private ApiServer serveApi(ActorSystem<?> system, ObjectLayer layer, ApiServerPorts ports)

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out where a request comes from. */
-final class SourceAddresses {
+public final class SourceAddresses {
     private SourceAddresses() {}
 
     /** Those in {@code X-Forwarded-For} and {@code X-Real-Ip}, then that of the connection, which no client can forge. */
-    static List<String> of(HttpServerRequest request) {
+    public static List<String> of(HttpServerRequest request) {
         List<String> addresses = new ArrayList<>(1);
         String forwarded = request.getHeader("X-Forwarded-For");
         if (forwarded != null) {

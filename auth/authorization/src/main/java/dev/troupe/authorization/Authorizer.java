@@ -82,12 +82,12 @@ public final class Authorizer {
 
     /** Empty if the caller may; else kube-apiserver's sentence about who may not do what, and why. */
     public Optional<String> whyForbidden(UserInfo caller, RequestInfo info, Query query) {
-        return refusal(caller, info, query).map(why -> text(caller, info) + (why.isEmpty() ? "" : ": " + why));
+        return refusal(caller, info, query).map(why -> text(caller, HistoryPaths.authorizedAs(info)) + (why.isEmpty() ? "" : ": " + why));
     }
 
     /** Empty if the caller may; else the reason, "" if no rule allows the request. */
     public Optional<String> refusal(UserInfo caller, RequestInfo info, Query query) {
-        return permitsAll(caller) ? Optional.empty() : refusalByRules(caller, info, query);
+        return permitsAll(caller) ? Optional.empty() : refusalByRules(caller, HistoryPaths.authorizedAs(info), query);
     }
 
     private Optional<String> refusalByRules(UserInfo caller, RequestInfo info, Query query) {

@@ -79,7 +79,7 @@ public final class Impersonation {
         }
         Matcher account = SERVICE_ACCOUNT.matcher(user);
         ConstrainedImpersonation.Wanted wanted = new ConstrainedImpersonation.Wanted(user, uid, groups, extra);
-        if (constrained.allows(caller, wanted, request.selecting(query), query)) {
+        if (constrained.allows(caller, wanted, HistoryPaths.authorizedAs(request.selecting(query)), query)) {
             List<String> all = ConstrainedImpersonation.isNode(user) ? List.of(NodeIdentity.NODES) : groups;
             return new UserInfo(user, groups(user, account, all), uid, extra);
         }

@@ -1,6 +1,6 @@
 package dev.troupe.cli.aotcache;
 
-import dev.troupe.apiserver.why.WhyRoute;
+import dev.troupe.history.why.WhyRoute;
 import dev.troupe.authentication.oidc.AuthenticationFile;
 import dev.troupe.cli.Main;
 import dev.troupe.customresource.CustomSchema;

@@ -7,7 +7,7 @@ import dev.troupe.cli.client.ClientArchive;
 import dev.troupe.cli.client.ClusterSearch;
 import dev.troupe.cli.history.HistoryClient;
 import dev.troupe.cli.history.HistoryQuery;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.PastKubeconfig;
 import dev.troupe.cli.history.PastProgram;
 import dev.troupe.kubectl.KubectlProgram;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.history.DifferenceText;
 import dev.troupe.cli.history.HistoryClient;
 import dev.troupe.cli.history.HistoryQuery;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.StoryPrinter;
 import java.io.IOException;
 import java.util.List;

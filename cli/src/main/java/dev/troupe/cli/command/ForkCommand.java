@@ -4,7 +4,7 @@ import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.fork.Fork;
 import dev.troupe.cli.fork.ForkSource;
 import dev.troupe.cli.fork.UnprivilegedFork;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;

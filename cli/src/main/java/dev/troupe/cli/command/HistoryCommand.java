@@ -2,7 +2,7 @@ package dev.troupe.cli.command;
 
 import dev.troupe.cli.history.HistoryClient;
 import dev.troupe.cli.history.HistoryQuery;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.StoryPrinter;
 import java.io.IOException;
 import java.util.concurrent.Callable;

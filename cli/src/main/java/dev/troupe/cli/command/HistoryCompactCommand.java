@@ -2,7 +2,7 @@ package dev.troupe.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.history.HistoryClient;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.cli.history.HistoryClient;
 import dev.troupe.cli.history.HistoryQuery;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.TrialReport;
 import dev.troupe.cli.kube.ManifestFile;
 import java.io.IOException;

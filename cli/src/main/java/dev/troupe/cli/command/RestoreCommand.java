@@ -4,7 +4,7 @@ import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.NodeRestoration;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.SecretKeysFile;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.join.Reset;

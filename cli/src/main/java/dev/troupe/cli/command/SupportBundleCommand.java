@@ -1,6 +1,6 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.join.NodeDirectories;
 import dev.troupe.cli.local.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;

@@ -3,7 +3,7 @@ package dev.troupe.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.history.HistoryClient;
 import dev.troupe.cli.history.HistoryQuery;
-import dev.troupe.cli.history.Moment;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.cli.history.WhyText;
 import java.io.IOException;
 import java.time.ZoneId;

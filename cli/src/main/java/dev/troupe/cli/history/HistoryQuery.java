@@ -1,5 +1,7 @@
 package dev.troupe.cli.history;
 
+import dev.troupe.protocol.history.moment.Moment;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import java.io.IOException;

@@ -1,12 +1,13 @@
 package dev.troupe.cli.ui;
 
+import dev.troupe.pki.client.RestRequest;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.cli.client.Credentials;
 import dev.troupe.cli.client.MessageHead;
-import dev.troupe.cli.undo.UndoCall;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -137,11 +138,7 @@ public final class PageProxy implements AutoCloseable {
                 }
                 byte[] body = pageFile ? new byte[0] : body(request, in);
                 browser.setSoTimeout(0);
-                if (route.equals("POST /ui/undo")) {
-                    send(browser, 200, undo(body));
-                } else {
-                    cluster.pass(request, body, pageFile, in, browser.getOutputStream());
-                }
+                cluster.pass(route.equals("POST /ui/undo") ? undo(request) : request, body, pageFile, in, browser.getOutputStream());
             }
         }
     }
@@ -173,15 +170,11 @@ public final class PageProxy implements AutoCloseable {
         return body;
     }
 
-    private JsonNode undo(byte[] call) {
-        try {
-            return UndoCall.answer(cluster.credentials(), Json.read(call));
-        } catch (IllegalArgumentException | UncheckedIOException e) {
-            throw ApiException.badRequest(Failures.text(e));
-        } catch (IOException | IllegalStateException e) {
-            throw ApiException.unavailable(Failures.text(e), 0);
-        }
-    }
+
+/** The path that Troupe 0.1.0 has for an undo. */
+private static MessageHead undo(MessageHead request) {
+return new MessageHead("POST /troupe/undo HTTP/1.1", request.headers()).only(name -> !name.equals("content-type")).with("content-type", RestRequest.JSON);
+}
 
     private static byte[] file(String name) throws IOException {
         try (InputStream in = PageProxy.class.getResourceAsStream(name)) {

@@ -253,10 +253,10 @@ class PageProxyTest {
     }
 
     @Test
-    void anUndoThatSelectsNothingIsRefused() throws IOException {
+    void anUndoAtItsFormerPathGoesToTheCluster() throws IOException {
         Socket browser = ask("POST /ui/undo", bearer(), "Content-Length: 2");
         write(browser, "{}");
-        assertThat(head(browser).word(1)).isEqualTo("400");
+assertThat(head(patient(cluster.accept())).firstLine()).isEqualTo("POST /troupe/undo HTTP/1.1");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.troupe.multijvm.pod;
 
+import dev.troupe.apiserver.HistoryApi;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -113,7 +115,7 @@ class ITNodeAccess {
                     NodeLeaseService.closed(),
                     HealthChecks.NONE,
                     ReversingCipher.INSTANCE,
-                    InstantSource.system());
+                    InstantSource.system(), _ -> HistoryApi.NONE);
             ApiServer server = ApiServer.start(
                             ApiServerSettings.from(
                                     ConfigFactory.parseString("troupe.api { host = 127.0.0.1, port = 0 }")

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.blame;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.past;
-
-import org.jspecify.annotations.NullMarked;

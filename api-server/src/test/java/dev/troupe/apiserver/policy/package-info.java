@@ -1,4 +1,0 @@
-@NullMarked
-package dev.troupe.apiserver.policy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code troupe undo}: reads the history, tries a plan, and writes it through the API. */
-@NullMarked
-package dev.troupe.cli.undo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package dev.troupe.history.blame;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.troupe.history.query.SecretContent;
+import java.util.function.Consumer;
+
+/** Writes an object as lines of YAML, each with its field, its author and the value before. */
+final class BlameLines {
+    private static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
+    private static final String INDENT = "  ";
+
+    private final boolean isSecret;
+    private final Consumer<ObjectNode> each;
+
+    BlameLines(boolean isSecret, Consumer<ObjectNode> each) {
+        this.isSecret = isSecret;
+        this.each = each;
+    }
+
+    void write(Field object) {
+        entries(object, "", "", "");
+    }
+
+    /** @param first what stands before the first entry: the indentation, perhaps with the dash of a list */
+    private void entries(Field map, String path, String first, String indent) {
+        String start = first;
+        for (Field entry : map.parts()) {
+            String key = start + YamlValues.of(entry.name()) + ':';
+            String place = child(path, entry.name());
+            switch (entry.shape()) {
+                case MAP -> {
+                    heading(entry, place, key);
+                    entries(entry, place, indent + INDENT, indent + INDENT);
+                }
+                case LIST -> {
+                    heading(entry, place, key);
+                    elements(entry, place, indent, indent);
+                }
+                case TEXT, VALUE -> value(entry, place, key + ' ', indent + INDENT);
+            }
+            start = indent;
+        }
+    }
+
+    private void elements(Field list, String path, String first, String indent) {
+        String start = first;
+        for (Field element : list.parts()) {
+            String place = path + '[' + element.name() + ']';
+            switch (element.shape()) {
+                case MAP -> entries(element, place, start + "- ", indent + INDENT);
+                case LIST -> elements(element, place, start + "- ", indent + INDENT);
+                case TEXT, VALUE -> value(element, place, start + "- ", indent + INDENT);
+            }
+            start = indent;
+        }
+    }
+
+    private void value(Field field, String path, String start, String indent) {
+        if (isHidden(path)) {
+            each.accept(line(field, path, start + HIDDEN.asText()).set("value", HIDDEN));
+        } else if (field.shape() == Field.Shape.VALUE) {
+            each.accept(line(field, path, start + YamlValues.of(field.value())).set("value", field.value()));
+        } else {
+            heading(field, path, start + (field.value().asText().endsWith("\n") ? "|" : "|-"));
+            for (Field part : field.parts()) {
+                String place = path + '[' + part.name() + ']';
+                each.accept(line(part, place, indent + part.value().asText()).set("value", part.value()));
+            }
+        }
+    }
+
+    private void heading(Field field, String path, String text) {
+        each.accept(line(field, path, text));
+    }
+
+    private ObjectNode line(Field field, String path, String text) {
+        ObjectNode line = field.author().json().put("path", path).put("text", text);
+        JsonNode before = field.before();
+        return before == null ? line : line.set("before", isHidden(path) ? HIDDEN : before);
+    }
+
+    private boolean isHidden(String path) {
+        return isSecret && SecretContent.isAt(path);
+    }
+
+    /** As {@code troupe diff} names fields. */
+    private static String child(String path, String name) {
+        if (name.contains(".") || name.contains("/")) {
+            return path + '[' + name + ']';
+        }
+        return path.isEmpty() ? name : path + '.' + name;
+    }
+}

@@ -1,0 +1,5 @@
+/** Says who set each field of an object. */
+@NullMarked
+package dev.troupe.history.blame;
+
+import org.jspecify.annotations.NullMarked;

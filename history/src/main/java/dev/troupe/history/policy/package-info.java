@@ -1,0 +1,5 @@
+/** Says which past writes a policy would have refused. */
+@NullMarked
+package dev.troupe.history.policy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package dev.troupe.history.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.journal.ChangeType;
+import dev.troupe.protocol.journal.JournalEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which differences between two states people made, from the rows of the objects that differ. What is beyond its
+ * limits has the origin {@code unknown}, and is never hidden.
+ */
+final class DifferenceAuthors {
+    static final int OBJECT_ROWS = 1_000;
+    private static final int ALL_ROWS = 50_000;
+    private static final long ALL_BYTES = 256L * 1024 * 1024;
+    private static final String UNKNOWN = "unknown";
+
+    private final long from;
+    private final Predicate<JournalEntry> visible;
+    private final Map<ResourceKey, Difference> differences = new LinkedHashMap<>();
+    private int rows;
+    private long bytes;
+
+    private DifferenceAuthors(long from, Predicate<JournalEntry> visible) {
+        this.from = from;
+        this.visible = visible;
+    }
+
+    /**
+     * Adds {@code origin} and {@code people} to the lines of a {@link StateDifference}.
+     *
+     * @param onlyPeople whether to leave out the objects and fields that no person has changed
+     */
+    static List<ObjectNode> addTo(
+            List<ObjectNode> lines,
+            ClusterHistory history,
+            VisiblePast visible,
+            long from,
+            long to,
+            boolean onlyPeople) {
+        DifferenceAuthors authors = new DifferenceAuthors(Math.min(from, to), visible::shows);
+        for (ObjectNode line : lines) {
+            ResourceKey key =
+                    new ResourceKey(Json.text(line, "resource"), Json.text(line, "namespace"), Json.text(line, "name"));
+            authors.differences.put(key, new Difference(line, from <= to ? "removed" : "added"));
+        }
+        Iterable<ResourceKey> withinLimits = () -> authors.differences.keySet().stream()
+                .takeWhile(_ -> authors.hasRoom())
+                .iterator();
+        history.storiesBackwards(withinLimits, Math.max(from, to), authors::take);
+        return authors.differences.values().stream()
+                .filter(difference -> !onlyPeople || !difference.isComplete || !difference.people.isEmpty())
+                .map(difference -> difference.line(onlyPeople))
+                .toList();
+    }
+
+    private boolean hasRoom() {
+        return rows < ALL_ROWS && bytes < ALL_BYTES;
+    }
+
+    private boolean take(JournalEntry entry) {
+        Difference difference = differences.get(entry.key());
+        rows++;
+        bytes += entry.object().body().length;
+        if (difference == null || !hasRoom()) {
+            return false;
+        }
+        boolean wantsMore = difference.take(entry, entry.revision() > from && visible.test(entry));
+        if (!wantsMore) {
+            difference.newer = null;
+        }
+        return wantsMore;
+    }
+
+    /** One object that differs, and what its rows have told so far. */
+    private static final class Difference {
+        private final ObjectNode line;
+        private final boolean isChanged;
+        private final boolean isDeleted;
+        private final Set<String> people = new LinkedHashSet<>();
+        private final Set<String> theirPaths = new LinkedHashSet<>();
+        private final List<Origin> others = new ArrayList<>();
+        private @Nullable JournalEntry newer;
+        private int rows;
+        private boolean isComplete;
+
+        /** @param deleted the kind of change of an object that only the earlier state has */
+        Difference(ObjectNode line, String deleted) {
+            this.line = line;
+            this.isChanged = line.has("fields");
+            this.isDeleted = Json.text(line, "change").equals(deleted);
+        }
+
+        /** Takes the next older row, and returns whether it needs another. */
+        boolean take(JournalEntry entry, boolean isInPeriod) {
+            if (newer != null) {
+                compare(entry, newer);
+            }
+            Origin origin = Origin.of(entry);
+            newer = isChanged && origin.isPerson() ? entry : null;
+            boolean counts = isInPeriod && (!isDeleted || entry.event().verb().equals("delete"));
+            if (counts && !origin.isPerson() && !others.contains(origin)) {
+                others.add(origin);
+            } else if (counts && origin.isPerson() && !isChanged) {
+                people.add(entry.event().by().user());
+            }
+            boolean beforeDeletion = entry.exists() && !entry.object().header().terminating();
+            isComplete =
+                    !isInPeriod || (isDeleted && beforeDeletion) || (!isChanged && entry.type() == ChangeType.CREATED);
+            return !isComplete && ++rows < OBJECT_ROWS;
+        }
+
+        /** Notes the fields of the line that a person's row has changed. */
+        private void compare(JournalEntry before, JournalEntry byPerson) {
+            List<FieldChange> changes = FieldChange.between(
+                    Json.readStored(before.object().body()),
+                    Json.readStored(byPerson.object().body()));
+            for (JsonNode field : line.path("fields")) {
+                String path = Json.text(field, "path");
+                // A new object of the same name lacks the status, but nobody has declared that.
+                boolean isDerived = byPerson.type() == ChangeType.CREATED && contains("status", path);
+                if (!isDerived
+                        && changes.stream()
+                                .anyMatch(change -> contains(change.path(), path) || contains(path, change.path()))) {
+                    theirPaths.add(path);
+                    people.add(byPerson.event().by().user());
+                }
+            }
+        }
+
+        private static boolean contains(String outer, String path) {
+            return path.equals(outer) || path.startsWith(outer + '.') || path.startsWith(outer + '[');
+        }
+
+        ObjectNode line(boolean onlyPeople) {
+            String other = others.stream()
+                    .min(Comparator.naturalOrder())
+                    .filter(_ -> isComplete)
+                    .map(Origin::text)
+                    .orElse(UNKNOWN);
+            line.put("origin", people.isEmpty() ? other : Origin.PERSON.text());
+            people.forEach(line.putArray("people")::add);
+            if (onlyPeople && isComplete && line.get("fields") instanceof ArrayNode fields) {
+                fields.removeIf(field -> !theirPaths.contains(Json.text(field, "path")));
+            }
+            return line;
+        }
+    }
+}

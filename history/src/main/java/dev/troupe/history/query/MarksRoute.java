@@ -1,0 +1,69 @@
+package dev.troupe.history.query;
+
+import static dev.troupe.history.query.LineResponse.line;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
+import dev.troupe.httpserver.Query;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.RevisionRange;
+import dev.troupe.protocol.object.UserInfo;
+import java.io.OutputStream;
+
+/**
+ * {@code GET /troupe/marks?after=MOMENT[&to=MOMENT]&step=SECONDS[&namespace=NAME]}: what a timeline shows. The first line
+ * has the revisions that were read, {@code after} and {@code upTo}. If the period has too many, it has {@code knownFrom}
+ * too, the time of the oldest that was read. The other lines are {@link Marks}.
+ */
+public final class MarksRoute implements HistoryRoute {
+    /** One request must not read a week of a busy cluster. */
+    private static final long MOST_REVISIONS = 100_000;
+
+    private final HistoryParts parts;
+
+    public MarksRoute(HistoryParts parts) {
+        this.parts = parts;
+    }
+
+    @Override
+    public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
+        parts.lines(requestContext, out -> answer(requestContext, parts.visibleTo(caller), out));
+    }
+
+    private void answer(RequestContext requestContext, VisiblePast visible, OutputStream out) {
+        Query query = requestContext.query();
+        if (!query.has("after") || !query.text("step").matches("[1-9]\\d{0,6}")) {
+            throw ApiException.badRequest("must specify a moment as after, and a number of seconds as step");
+        }
+        ClusterHistory history = parts.history();
+        JournalRange extent = history.extent();
+        long upTo = query.has("to") ? history.revisionAt(parts.moment(query, "to")) : extent.head();
+        long asked = Math.max(extent.compacted(), history.revisionAt(parts.moment(query, "after")));
+        long after = Math.max(asked, upTo - MOST_REVISIONS);
+        ObjectNode head = Json.object().put("after", after).put("upTo", upTo);
+        if (after > asked) {
+            head.put("knownFrom", history.timeOf(after).toString());
+        }
+        ObjectSelection selection = ObjectSelection.of(query, parts.kinds());
+        visible.listing(selection);
+        Marks marks = new Marks(Long.parseLong(query.text("step")));
+        if (after < upTo) {
+            history.story(new RevisionRange(after, upTo, null), entry -> {
+                // The page gives up a request with each step of a zoom, and nothing is written before the end.
+                if (requestContext.request().response().closed()) {
+                    throw ApiException.timeout("the client has disconnected", 0);
+                }
+                // A lost node concerns every namespace.
+                marks.take(
+                        entry,
+                        type -> (type == Marks.Type.NODE || selection.test(entry.key())) && visible.shows(entry));
+            });
+        }
+        line(out, parts.withMissing(head, after, upTo, selection.resources()));
+        marks.lines().forEach(mark -> line(out, mark));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.troupe.history.undo;
+
+import java.nio.charset.StandardCharsets;
+
+import dev.troupe.api.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import dev.troupe.api.ApiException;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import java.io.IOException;
+
+import java.io.OutputStream;
+
+/**
+ * The response to an undo. A client that follows it gets a line for each event, and stops the undo by disconnecting. Other
+ * clients get only the report, and their undo runs to its end, also if a browser's tab is closed.
+ */
+final class UndoProgress {
+    private final OutputStream out;
+    private final boolean follows;
+    private boolean writing;
+    private @Nullable IOException lost;
+
+    UndoProgress(OutputStream out, boolean follows) {
+        this.out = out;
+        this.follows = follows;
+    }
+
+    void send(String event, JsonNode content) {
+        if (follows) {
+            flush(Json.object().set(event, content) + "\n");
+        }
+    }
+
+    void beginWriting(JsonNode plan) {
+        writing = true;
+        send("planned", plan);
+    }
+
+    /** Sends a blank, which JSON allows before a document. That also keeps proxies from closing an idle connection. */
+    void requireClient() throws IOException {
+        if (follows || writing) {
+            flush(" ");
+        }
+        if (follows && lost != null) {
+            throw lost;
+        }
+    }
+
+    void end(JsonNode report) {
+        flush((follows ? Json.object().<JsonNode>set("report", report) : report) + "\n");
+    }
+
+    void fail(ApiException refusal) {
+        if (!follows) {
+            throw refusal;
+        }
+        send("error", refusal.toStatus());
+    }
+
+    private void flush(String text) {
+        try {
+            if (lost == null) {
+                out.write(text.getBytes(StandardCharsets.UTF_8));
+                out.flush();
+            }
+        } catch (IOException e) {
+            lost = e;
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.troupe.history.undo;
+
+import java.security.NoSuchAlgorithmException;
+
+import java.security.MessageDigest;
+
+import java.util.HexFormat;
+
+import java.io.IOException;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+
+import dev.troupe.api.Failures;
+
+import java.io.UncheckedIOException;
+
+import dev.troupe.api.Json;
+
+import dev.troupe.history.query.LineResponse;
+
+import dev.troupe.httpserver.RequestBody;
+
+import dev.troupe.api.ApiException;
+
+import dev.troupe.pki.client.RestRequest;
+
+import org.slf4j.LoggerFactory;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import dev.troupe.protocol.object.UserInfo;
+
+import dev.troupe.httpserver.RequestContext;
+
+import dev.troupe.httpserver.RequestInfo;
+
+import dev.troupe.history.query.HistoryLimits;
+
+import dev.troupe.apiserver.Loopback;
+
+import dev.troupe.history.query.HistoryParts;
+
+import org.slf4j.Logger;
+
+import dev.troupe.history.query.HistoryRoute;
+
+/**
+ * {@code POST /troupe/undo}: plans an undo, and writes it with the permissions of the caller. The module's README describes the
+ * request and the answer.
+ *
+ * <p>Nothing is kept between requests, so any control node can take the confirmation. It plans again, and writes only if the
+ * plan is the one that the user has seen.
+ */
+public final class UndoRoute implements HistoryRoute {
+    private static final Logger LOG = LoggerFactory.getLogger(UndoRoute.class);
+    private static final int MAX_BODY_BYTES = 1 << 20;
+    private static final int UNDOS_A_USER = 8;
+    private static final int UNDOS = 32;
+    private static final int PARTS_OF_HEAP = 4;
+
+    private final HistoryParts parts;
+    private final Loopback loopback;
+    private final HistoryLimits limits;
+
+    public UndoRoute(HistoryParts parts, Loopback loopback) {
+        this.parts = parts;
+        this.loopback = loopback;
+        long bytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
+        this.limits = new HistoryLimits(UNDOS_A_USER, UNDOS, bytes, bytes, "choose a later moment, one namespace or one object");
+    }
+
+    @Override
+    public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
+        // Another website can post other types through kubectl proxy, without asking for consent.
+        if (!String.valueOf(requestContext.request().getHeader("Content-Type")).startsWith(RestRequest.JSON)) {
+            throw ApiException.unsupportedMediaType("the options of an undo must be sent as " + RestRequest.JSON);
+        }
+        boolean follows = requestContext.query().flag("follow");
+        RequestBody.read(requestContext.request(), MAX_BODY_BYTES, requestContext.turn())
+                .whenComplete((body, failure) -> {
+                    if (failure != null) {
+                        requestContext.fail(failure);
+                    } else {
+                        parts.stream(requestContext, follows ? LineResponse.TYPE : RestRequest.JSON, out -> answer(options(body), requestContext, caller, new UndoProgress(out, follows)));
+                    }
+                });
+    }
+
+    private static JsonNode options(byte[] body) {
+        try {
+            return Json.read(body);
+        } catch (UncheckedIOException e) {
+            throw ApiException.badRequest("the options of the undo are not JSON: " + Failures.text(e));
+        }
+    }
+
+    private void answer(JsonNode options, RequestContext origin, UserInfo caller, UndoProgress progress) {
+        UndoRequest request = UndoRequest.of(options, parts.clock().instant());
+        HistoryLimits.Share share = limits.enter(caller.user());
+        try (Loopback.Session own = loopback.open(origin)) {
+            UndoApi.Guard guard = () -> {
+                progress.requireClient();
+                own.authenticate();
+            };
+            UndoSession session = new UndoSession(new UndoApi(own.client(), guard, share::take), request, line -> progress.send("progress", TextNode.valueOf(line)));
+            ObjectNode planned = session.json();
+            String digest = digest(planned);
+            if (options.path("yes").asBoolean() || digest.equals(Json.text(options, "confirmed"))) {
+                progress.beginWriting(planned);
+                progress.end(write(session, caller, progress).put("written", true));
+            } else {
+                progress.end(planned.put("plan", digest).put("written", false));
+            }
+        } catch (IOException | IllegalStateException e) {
+            progress.fail(ApiException.unavailable(Failures.text(e), 0));
+        } catch (IllegalArgumentException e) {
+            progress.fail(ApiException.badRequest(Failures.text(e)));
+        } catch (RuntimeException e) {
+            progress.fail(origin.refusal(e));
+        } finally {
+            share.close();
+        }
+    }
+
+    private static ObjectNode write(UndoSession session, UserInfo caller, UndoProgress progress) {
+        try {
+            session.write(result -> progress.send("result", result));
+            return session.json();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("an undo by {} was interrupted; {} finishes it", caller.user(), session.repeatCommand(), e);
+            return session.json().put("interrupted", Failures.text(e));
+        }
+    }
+
+    private static String digest(ObjectNode planned) {
+byte[] shown = Json.write(Json.array().add(planned.path("after")).add(planned.path("steps")).add(planned.path("notes")));
+try {
+return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown));
+} catch (NoSuchAlgorithmException e) {
+throw new IllegalStateException(e);
+}
+    }
+}

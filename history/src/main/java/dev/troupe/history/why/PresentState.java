@@ -1,0 +1,101 @@
+package dev.troupe.history.why;
+
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.PodStatusView;
+import dev.troupe.history.query.HistoryParts;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the present objects add to an explanation, as far as the caller may list them. */
+record PresentState(HistoryParts parts, UserInfo caller) {
+    private static final int MOST = 3;
+
+    /** The messages of an object's latest warning Events. */
+    List<String> warnings(StoredObject object) {
+        String uid = object.header().uid();
+        String prefix = object.key().name() + '.';
+        return list(Resources.EVENTS, object, event -> event.key().name().startsWith(prefix))
+                .sorted(Comparator.comparingLong(StoredObject::revision).reversed())
+                .map(StoredObject::view)
+                .filter(event -> Json.text(event, "type").equals("Warning")
+                        && Json.text(event.path("involvedObject"), "uid").equals(uid)
+                        // These repeat the status.
+                        && !Set.of("FailedScheduling", "BackOff", "Failed").contains(Json.text(event, "reason")))
+                .map(event -> "Event " + Json.text(event, "reason") + ": "
+                        + Json.text(event, "message").strip())
+                .distinct()
+                .limit(MOST)
+                .toList();
+    }
+
+    /** Why a workload is not as it should be: pods that it cannot create, and pods to ask about next. */
+    Optional<WhyAnswer> trouble(StoredObject workload) {
+        List<StoredObject> owners = new ArrayList<>(List.of(workload));
+        for (String resource : List.of(Resources.REPLICA_SETS, Resources.JOBS)) {
+            list(resource, workload, owned(Set.of(workload.header().uid()))).forEach(owners::add);
+        }
+        List<String> lines = new ArrayList<>();
+        for (StoredObject owner : owners) {
+            if (Conditions.isTrue(owner.view(), "ReplicaFailure")) {
+                lines.add(Json.text(Conditions.find(owner.view(), "ReplicaFailure"), "message"));
+            }
+        }
+        Set<String> uids = owners.stream().map(owner -> owner.header().uid()).collect(Collectors.toSet());
+        list(Resources.PODS, workload, owned(uids))
+                .filter(pod ->
+                        !pod.header().terminating() && isTroubled(pod.asPod().status()))
+                .limit(MOST)
+                .forEach(pod ->
+                        lines.add(Sentences.name(pod) + ' ' + state(pod.asPod().status()) + ": see troupe why pod/"
+                                + pod.key().name() + " -n " + pod.key().namespace()));
+        return lines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(WhyAnswer.of(
+                        "unready",
+                        Sentences.name(workload) + " lacks ready pods",
+                        lines.stream().distinct().toList()));
+    }
+
+    private static boolean isTroubled(PodStatusView status) {
+        return !status.isReady() && !status.phase().equals("Succeeded");
+    }
+
+    private static String state(PodStatusView status) {
+        return status.allContainerStatuses().stream()
+                .map(ContainerStatusView::waitingReason)
+                .filter(reason -> !reason.isEmpty())
+                .map(reason -> "waits (" + reason + ')')
+                .findFirst()
+                .orElse(status.phase().equals("Running") ? "is not ready" : "is " + status.phase());
+    }
+
+    private static Predicate<StoredObject> owned(Set<String> uids) {
+        return object -> object.header().owners().stream().anyMatch(owner -> uids.contains(owner.uid()));
+    }
+
+    /** Objects in the namespace of another. */
+    private Stream<StoredObject> list(String resource, StoredObject beside, Predicate<StoredObject> wanted) {
+        String namespace = beside.key().namespace();
+        boolean allowed = parts.authorizer().isAdministrator(caller)
+                || parts.authorizer().rolesAllow(caller, "list", resource, namespace, "");
+        return allowed && !namespace.isEmpty()
+                ? parts
+                        .feed()
+                        .list(FeedFilter.of(resource).inNamespace(namespace).matching(wanted))
+                        .objects()
+                        .stream()
+                : Stream.empty();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.history.blame;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.history.past;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.history.policy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.troupe.history.query;
+
+import org.jspecify.annotations.NullMarked;
