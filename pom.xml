@@ -18,6 +18,7 @@
     <module>lib/conversion</module>
     <module>lib/engine</module>
     <module>lib/kubectl</module>
+    <module>lib/version</module>
     <module>lib/http-proxy</module>
     <module>lib/http-server</module>
     <module>auth/pki</module>
@@ -28,7 +29,7 @@
     <module>auth/authentication</module>
     <module>auth/authorization</module>
     <module>auth/certificates</module>
-    <module>lib/kubelet-api</module>
+    <module>kubelet-api</module>
     <module>persistence</module>
     <module>resource-actor</module>
     <module>admission</module>
@@ -45,6 +46,7 @@
     <module>cluster</module>
     <module>simulation</module>
     <module>server</module>
+    <module>client</module>
     <module>cli</module>
     <module>tools/consistency-tests</module>
     <module>tools/simulator</module>
@@ -250,6 +252,16 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>version</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

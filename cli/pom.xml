@@ -8,7 +8,7 @@
   </parent>
   <artifactId>cli</artifactId>
   <name>cli</name>
-  <description>The command line, local clusters, and the set-up of machines.</description>
+  <description>The full program: the client, local clusters, and the set-up of machines.</description>
 
   <dependencies>
     <dependency>
@@ -20,8 +20,8 @@
       <artifactId>kubectl</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>dev.troupe</groupId>
+      <artifactId>client</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -139,7 +139,7 @@ compile() {
   ! is_built "$module" || return 0 # another command has built it in the meantime
   command -v mvn >/dev/null || die "Troupe is not built yet, and Maven is not installed."
   say "building (once; takes a minute or two on a new machine)"
-  rm -rf "${target:?}/lib"
+  rm -rf "${target:?}/lib" "$target"/cli-*.jar "$root"/client/target/{lib,client-*.jar}
   maven -q package -Dmaven.test.skip=true -pl "cli,$module" -am >"$log" 2>&1 || {
     grep -E 'ERROR' "$log" | head -n 30 >&2
     die "the build failed; see $log"
@@ -302,7 +302,7 @@ make_packages() {
   require "$package_programs"
   ensure_user # the training run starts a database
   # A commit changes the version, but no source.
-  grep -qsxF "$("$root/packaging/version.sh")" "$root/server/target/classes/dev/troupe/server/version.txt" || rm -f "$target/built"
+  grep -qsxF "$("$root/packaging/version.sh")" "$root/lib/version/target/classes/dev/troupe/version/version.txt" || rm -f "$target/built"
   build
   exec "$root/packaging/package.sh"
 }

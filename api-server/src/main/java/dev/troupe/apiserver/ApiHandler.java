@@ -10,7 +10,7 @@ import dev.troupe.apiserver.aggregation.RemoteGroups;
 import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
-import dev.troupe.apiserver.gateway.NodeGateway;
+import dev.troupe.apiserver.worker.WorkerApi;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.monitoring.RequestMetrics;
@@ -38,7 +38,7 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.httpserver.UpgradablePosts;
 import dev.troupe.protocol.join.JoinRequest;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -71,7 +71,7 @@ final class ApiHandler {
     private final RemoteGroups remoteGroups;
     private final HistoryApi history;
     private final JoinEndpoint joins;
-    private final NodeGateway gateway;
+    private final WorkerApi gateway;
     private final Executor workers;
     private final int maxBodyBytes;
     private final Connections connections;
@@ -90,7 +90,7 @@ final class ApiHandler {
             HistoryApi history,
             
             JoinEndpoint joins,
-            NodeGateway gateway,
+            WorkerApi gateway,
             Executor workers,
             int maxBodyBytes,
             Connections connections,
@@ -322,7 +322,7 @@ final class ApiHandler {
             joins.describe(requestContext);
             return;
         }
-        if (!GatewayPaths.node(info.path()).isEmpty()) {
+        if (!WorkerPaths.node(info.path()).isEmpty()) {
             gateway.serve(info, requestContext, caller);
             return;
         }

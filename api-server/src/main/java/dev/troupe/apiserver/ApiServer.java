@@ -7,7 +7,7 @@ import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.limit.RequestLimits;
 import dev.troupe.apiserver.limit.WorkerAddresses;
 import dev.troupe.authentication.AuthorityWatch;
-import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authentication.Tls;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.httpproxy.EventLoops;

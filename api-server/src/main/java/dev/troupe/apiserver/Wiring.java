@@ -21,7 +21,7 @@ import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
-import dev.troupe.apiserver.gateway.NodeGateway;
+import dev.troupe.apiserver.worker.WorkerApi;
 import dev.troupe.apiserver.health.ComponentStatusVerb;
 import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.join.JoinEndpoint;
@@ -56,7 +56,7 @@ import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
 import dev.troupe.authentication.Authenticator;
-import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.controller.ReconcileLoop;
@@ -86,7 +86,7 @@ final class Wiring {
     private final VerbDependencies dependencies;
     private final VerbTable verbs = new VerbTable();
     private final NonResourceRoutes paths;
-    private final NodeGateway gateway;
+    private final WorkerApi gateway;
     private final RevokedCertificates revoked;
     private final ResourceMetrics metrics;
     private final Aggregator aggregator;
@@ -135,7 +135,7 @@ this.loopback = new Loopback(settings.host(), ports, () -> authenticator(ports.t
                 address,
                 ports.issuer(),
                 remoteGroups);
-        this.gateway = new NodeGateway(
+        this.gateway = new WorkerApi(
                 ports.feed(),
                 ports.history(),
                 ports.leases(),

@@ -1,5 +1,7 @@
 package dev.troupe.backup;
 
+import dev.troupe.protocol.history.BackupReport;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;

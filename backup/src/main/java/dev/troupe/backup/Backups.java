@@ -1,5 +1,7 @@
 package dev.troupe.backup;
 
+import dev.troupe.protocol.history.BackupReport;
+
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.history.BackupSource;

@@ -1,5 +1,7 @@
 package dev.troupe.backup;
 
+import dev.troupe.protocol.history.BackupReport;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.history.undo.UndoRoute;
 import java.io.IOException;
 import java.net.InetAddress;

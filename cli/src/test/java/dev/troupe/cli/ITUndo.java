@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.history.undo.UndoRoute;
 import java.io.IOException;
 import java.util.LinkedHashMap;

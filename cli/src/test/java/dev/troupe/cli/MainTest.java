@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class MainTest {
-    /** The generators of man pages and shell completion read only annotations. */
+    /** The generators of man pages and shell completion take a class. */
     @Test
     void theCompleteClassDeclaresAllCommands() {
         CommandLine declared = new CommandLine(new Main.Complete());
@@ -16,4 +16,12 @@ class MainTest {
                 .containsKeys("up", "help")
                 .containsOnlyKeys(Main.commandLine().getSubcommands().keySet());
     }
+
+@Test
+void theHelpListsEachVisibleCommandUnderATopic() {
+String help = Terminal.run("--help").output();
+assertThat(help).containsSubsequence("Run a cluster on this machine:", "\n  up ", "Look into the past, and undo:", "\n  why ").doesNotContain("Only Troupe runs these");
+Main.commandLine().getSubcommands().forEach((name, command) -> assertThat(help.contains("\n  " + name + ' ')).as(name).isEqualTo(!command.getCommandSpec().usageMessage().hidden() && !name.equals("help")));
+assertThat(Terminal.run("backup", "--help").output()).contains("Commands:", "  verify ");
+}
 }

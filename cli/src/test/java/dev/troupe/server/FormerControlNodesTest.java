@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.cluster.succession.FormerControlNodes;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.cluster.join.MoveAnnouncement;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,7 +38,7 @@ class MoveAnnouncementTest {
             NodeTrust link = control.open().link();
 
             new MoveAnnouncement(
-                            control.node(),
+                            control.node().moved(),
                             6443,
                             () -> link.identity().get().tls(link.authorities(), InstantSource.system()),
                             nodes.cluster)

@@ -36,7 +36,6 @@ final class ClientAlone {
         return run("kubectl-troupe " + arguments);
     }
 
-    /** Each command may need another library. */
     void usesTheApi(String images) {
         assertThat(Json.read(troupe("status -o json")).at("/nodes/0/node/name").asText())
                 .isEqualTo(machine.name());

@@ -1,8 +1,10 @@
 package dev.troupe.multijvm;
 
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.access.LocalNodeStatus;
+
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
@@ -108,7 +110,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     private void loadImages() throws IOException {
-        for (LocalCluster.NodeStatus node : cluster.nodes()) {
+        for (LocalNodeStatus node : cluster.nodes()) {
             loadImages(ClusterDirectory.of(root).data(node.name()).resolve("containerd"));
         }
     }
@@ -140,7 +142,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** The addresses of all nodes. */
     public List<String> nodeAddresses() {
-        return cluster.nodes().stream().map(LocalCluster.NodeStatus::address).toList();
+        return cluster.nodes().stream().map(LocalNodeStatus::address).toList();
     }
 
     public String nodeName() {
@@ -155,7 +157,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     public String address(String node) {
         return cluster.nodes().stream()
                 .filter(status -> status.name().equals(node))
-                .map(LocalCluster.NodeStatus::address)
+                .map(LocalNodeStatus::address)
                 .findFirst()
                 .orElseThrow();
     }
@@ -179,7 +181,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     public long pid(String node) {
         return cluster.nodes().stream()
                 .filter(status -> status.name().equals(node))
-                .map(LocalCluster.NodeStatus::pid)
+                .map(LocalNodeStatus::pid)
                 .findFirst()
                 .orElseThrow();
     }

@@ -3,7 +3,7 @@ package dev.troupe.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.certificates.rotation.CaRotationAgent;
+
 import com.typesafe.config.Config;
 import dev.troupe.admission.policy.PolicyStatusController;
 import dev.troupe.api.Failures;

@@ -1,9 +1,13 @@
 package dev.troupe.server;
 
+import dev.troupe.pki.CertificateAuthority;
+
+import dev.troupe.certificates.rotation.ControlCaRotation;
+
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
-import dev.troupe.authentication.Revocation;
-import dev.troupe.authentication.RevocationList;
+import dev.troupe.pki.Revocation;
+import dev.troupe.pki.RevocationList;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.CertificateMetrics;
@@ -40,13 +44,13 @@ import org.slf4j.LoggerFactory;
  * @param access how other nodes' ports are used
  * @param opener opens the API's certificates, and renews those that expire soon
  */
-record ControlCertificates(
+public record ControlCertificates(
         NodeConfig node,
         Path identities,
         NodeAccessSettings access,
         Function<Instant, Pki> opener,
         SharedCertificate shared,
-        InstantSource clock) {
+        InstantSource clock) implements ControlCaRotation.OwnCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(ControlCertificates.class);
     private static final Duration FIRST_LOOK = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
@@ -112,7 +116,8 @@ record ControlCertificates(
      *
      * @param keyPem the key of the new CA
      */
-    void follow(CaRotation rotation, String keyPem) throws IOException {
+@Override
+public void follow(CaRotation rotation, String keyPem) throws IOException {
         Pki.withLock(node.pki(), () -> {
             CaFiles.follow(node.pki(), rotation, keyPem);
             new AuthorityFile(identities).follow(rotation);
@@ -171,4 +176,7 @@ record ControlCertificates(
             LOG.warn("cannot renew certificates: {}", Failures.text(e));
         }
     }
+
+@Override
+public CertificateAuthority authority(Instant now) { return opener.apply(now).authority(); }
 }

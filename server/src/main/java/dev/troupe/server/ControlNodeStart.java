@@ -1,5 +1,13 @@
 package dev.troupe.server;
 
+import dev.troupe.cluster.succession.Succession;
+import dev.troupe.cluster.succession.FormerControlNodes;
+import dev.troupe.certificates.rotation.CaRotationAgent;
+import dev.troupe.certificates.rotation.ControlCaRotation;
+import dev.troupe.cluster.join.MoveAnnouncement;
+import dev.troupe.cluster.succession.SuccessorCheck;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
+
 import dev.troupe.history.HistoryRoutes;
 
 import com.typesafe.config.Config;
@@ -149,7 +157,7 @@ final class ControlNodeStart {
         ActorSystem<Void> system = startActorSystem();
         ObjectLayer layer = ObjectLayer.start(system, config, node, journal, network, users, clock);
         Succession succession = new Succession(
-                node.successorFile(), layer.feed()::head, () -> ControlNodeStop.giveWay(system, sharedAddress));
+                node.successorFile(), layer.feed()::head, () -> ControlNodeStop.stepDown(system, sharedAddress));
         succession.requireNone(StartStep.await(atEndpoint));
         FormerControlNodes formerNodes = new FormerControlNodes(
                 node.address(),
@@ -317,7 +325,7 @@ final class ControlNodeStart {
                 system,
                 sharedAddress,
                 node.address(),
-                () -> !succession.hasGivenWay() && layer.lease().valid(),
+                () -> !succession.hasSteppedDown() && layer.lease().valid(),
                 member.leases().members(),
                 () -> api.drain(sharedAddress));
         URI server = Authority.https(node.address(), api.port());
@@ -336,7 +344,7 @@ final class ControlNodeStart {
                         clock)
                 .start(system.getWhenTerminated());
         BackupSetup.start(system, backups, layer);
-        new MoveAnnouncement(node, api.port(), tls(member.certificates().link()), layer.feed())
+        new MoveAnnouncement(node.moved(), api.port(), tls(member.certificates().link()), layer.feed())
                 .start(system.getWhenTerminated());
         String endpoint = joining.settings().endpoint();
         new AdminConf(

@@ -39,7 +39,7 @@ final class ControlNodeStop {
     }
 
     /** Gives up the shared address at once, and stops when the successor has had the time to get its answer. */
-    static void giveWay(ActorSystem<?> system, String sharedAddress) {
+    static void stepDown(ActorSystem<?> system, String sharedAddress) {
         ApiVirtualIp.clear(sharedAddress);
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread)
                 .execute(() -> CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterLeavingReason()));

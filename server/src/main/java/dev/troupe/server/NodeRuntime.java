@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.version.TroupeVersion;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
+
 import com.typesafe.config.Config;
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.admission.AdmissionSettings;

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.certificates.rotation.CaRotationAgent;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.cluster.membership.NodeTlsContext;

@@ -9,7 +9,7 @@ import dev.troupe.httpserver.AuditTrail;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.rbac.RbacIndex;
@@ -90,7 +90,7 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
         return info.mayLast()
                 || (info.verb().equals("get")
                         && (HistoryPaths.covers(info.path())
-                                || !GatewayPaths.node(info.path()).isEmpty()));
+                                || !WorkerPaths.node(info.path()).isEmpty()));
     }
 
     AuditPolicy policy() {

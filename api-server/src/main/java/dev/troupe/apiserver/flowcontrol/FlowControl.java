@@ -14,7 +14,7 @@ import dev.troupe.httpserver.Turn;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -142,7 +142,7 @@ public final class FlowControl {
     private static boolean needsNoSeat(RequestInfo info) {
         return info.resourceRequest()
                 ? info.mayLast() && !isWatch(info)
-                : !GatewayPaths.node(info.path()).isEmpty() || HistoryPaths.covers(info.path());
+                : !WorkerPaths.node(info.path()).isEmpty() || HistoryPaths.covers(info.path());
     }
 
     private static boolean isWatch(RequestInfo info) {

@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.node;
 
+import dev.troupe.protocol.node.NodeAddress;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;

@@ -1,6 +1,6 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authorization.NodeAuthorizer;
 import io.vertx.core.Future;
 import java.security.cert.X509Certificate;
@@ -13,25 +13,10 @@ import org.jspecify.annotations.Nullable;
 public final class NodePeer {
     private NodePeer() {}
 
-    /**
-     * Whether a server is the expected node: other nodes of the cluster have certificates of the same CA.
-     *
-     * @param session a connection whose certificate has been verified with the CA
-     */
-    public static boolean isOf(@Nullable SSLSession session, String node) {
-        try {
-            return session != null
-                    && session.getPeerCertificates()[0] instanceof X509Certificate certificate
-                    && NodeAuthorizer.node(ClientCertificates.subject(certificate))
-                            .equals(Optional.of(node));
-        } catch (SSLPeerUnverifiedException e) {
-            return false;
-        }
-    }
 
-    /** As {@link #isOf}, for clients. */
+    /** As {@link ClientCertificates#isOfNode}, for the clients of Vert.x. */
     public static Future<Void> check(@Nullable SSLSession session, String node) {
-        return isOf(session, node)
+        return ClientCertificates.isOfNode(session, node)
                 ? Future.succeededFuture()
                 : Future.failedFuture(
                         new SSLPeerUnverifiedException("the certificate does not belong to the node " + node));

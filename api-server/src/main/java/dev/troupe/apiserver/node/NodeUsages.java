@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.node;
 
+import dev.troupe.protocol.node.NodeAddress;
+
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;

@@ -8,7 +8,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.view.ContainerPortView;
 import dev.troupe.api.view.ContainerView;
 import dev.troupe.api.view.PodView;
-import dev.troupe.apiserver.node.NodeAddress;
+import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;

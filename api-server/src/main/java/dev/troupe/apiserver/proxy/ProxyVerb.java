@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.proxy;
 
+import dev.troupe.pki.ClientCertificates;
+
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.NodePeer;
@@ -119,7 +121,7 @@ public final class ProxyVerb implements Verb {
                                     asked,
                                     target.backends(),
                                     requestContext,
-                                    connection -> NodePeer.isOf(connection.sslSession(), target.node())));
+                                    connection -> ClientCertificates.isOfNode(connection.sslSession(), target.node())));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.node;
 
+import dev.troupe.protocol.node.NodePaths;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -47,7 +49,7 @@ final class Ipv6NodeTest {
 
             try (RestClient client = RestClient.builder(Authority.https("::1", there.endpoint.port()), tls)
                     .build()) {
-                client.post(KubeletServer.MOVED_PATH + "?address=[2001:db8::81]:6443")
+                client.post(NodePaths.MOVED + "?address=[2001:db8::81]:6443")
                         .send()
                         .orThrow("the node");
             }

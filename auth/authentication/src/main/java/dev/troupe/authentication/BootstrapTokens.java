@@ -1,5 +1,8 @@
 package dev.troupe.authentication;
 
+import dev.troupe.pki.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapToken;
+
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.UserInfo;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,8 @@
 package dev.troupe.authentication;
 
+import dev.troupe.pki.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapToken;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 

@@ -1,5 +1,7 @@
 package dev.troupe.authentication;
 
+import dev.troupe.pki.ClientCertificates;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.pki.CertificateAuthority;

@@ -1,5 +1,8 @@
 package dev.troupe.authentication;
 
+import dev.troupe.pki.RevocationList;
+import dev.troupe.pki.Revocation;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;

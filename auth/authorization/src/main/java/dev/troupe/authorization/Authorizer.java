@@ -2,12 +2,12 @@ package dev.troupe.authorization;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Resources;
-import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.join.JoinRequest;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.rbac.AccessAttributes;
 import dev.troupe.rbac.PolicyRule;
@@ -162,7 +162,7 @@ public final class Authorizer {
         if (info.isPostTo(JoinRequest.PATH) && caller.groups().contains(BootstrapTokenSecret.BOOTSTRAPPERS)) {
             return true;
         }
-        String folder = GatewayPaths.node(info.path());
+        String folder = WorkerPaths.node(info.path());
         return !folder.isEmpty() && node.equals(Optional.of(folder));
     }
 

@@ -1,8 +1,14 @@
 package dev.troupe.cli.aotcache;
 
+import dev.troupe.client.CommandTable;
+
+import dev.troupe.client.CommandRunner;
+
+import dev.troupe.client.command.StatusCommand;
+
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.JvmOptions;
@@ -33,7 +39,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "train-client", hidden = true, description = "Uses a node as commands do; train-run calls this.")
 public final class TrainClientCommand implements Callable<Integer> {
     private static final List<String> PACKAGES = TrainingClasses.directories(
-            UpCommand.class,
+            UpCommand.class, StatusCommand.class,
             Credentials.class,
             RestClient.class,
             ClusterState.class,
@@ -53,7 +59,7 @@ public final class TrainClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        new CommandLine(new UpCommand()).parseArgs("--nodes", "3", "--isolated");
+        CommandRunner.commandLine(new CommandTable().add(CommandTable.Topic.LOCAL, UpCommand.class), "up").parseArgs("up", "--nodes", "3", "--isolated");
         JvmOptions.forNode(Installation.current().home(), 1);
         Subprocess.output("true");
         writeFiles(directory.resolve("client"));

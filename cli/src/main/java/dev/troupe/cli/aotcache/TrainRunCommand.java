@@ -1,5 +1,7 @@
 package dev.troupe.cli.aotcache;
 
+import dev.troupe.client.CommandRunner;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Failures;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code troupe train-run DIR}: runs two nodes with simulated containers on the loopback, uses them, and ends. */
 @Command(name = "train-run", hidden = true, description = "Runs a node under load; train calls this.")
-public final class TrainRunCommand implements Callable<Integer> {
+public final class TrainRunCommand implements Callable<Integer>, CommandRunner.WritesLog {
     private static final int FEW_OBJECTS = 200;
     /** Enough that the JVM optimizes what runs once for each of them. */
     private static final int MANY_OBJECTS = 1000;

@@ -1,5 +1,9 @@
 package dev.troupe.cli.aotcache;
 
+import dev.troupe.history.undo.UndoRoute;
+
+import dev.troupe.client.ClientMain;
+
 import dev.troupe.history.why.WhyRoute;
 import dev.troupe.authentication.oidc.AuthenticationFile;
 import dev.troupe.cli.Main;
@@ -39,7 +43,7 @@ final class TrainingClasses {
 
     /** Few nodes need these, and each class of the cache costs memory, and time at each start. */
     private static final List<String> RARE = directories(
-            Main.class,
+            Main.class, ClientMain.class, UndoRoute.class,
             CustomSchema.class,
             KubernetesFunctions.class,
             PluginRegistry.class,

@@ -1,7 +1,7 @@
 package dev.troupe.cli.backup;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.ScratchFolder;
 import dev.troupe.persistence.PersistenceSettings;

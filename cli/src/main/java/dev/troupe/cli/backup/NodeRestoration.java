@@ -10,7 +10,7 @@ import dev.troupe.persistence.history.RestorationRoom;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.persistence.replication.SurvivorRecovery;
 import dev.troupe.protocol.history.PointInTime;
-import dev.troupe.server.ExpectedJournal;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

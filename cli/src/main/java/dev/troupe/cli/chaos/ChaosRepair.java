@@ -1,7 +1,10 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.chaos.ClusterUnderChaos;
+import dev.troupe.client.chaos.Damage;
+
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.host.file.LockFile;
 import dev.troupe.host.process.ProcessExit;
@@ -96,7 +99,7 @@ public final class ChaosRepair {
             damage.repair(each);
         }
         if (local.state().isPresent()) {
-            try (Connection connection = ClusterUnderChaos.in(directory, local).connect()) {
+            try (Connection connection = LocalTarget.cluster(directory, local).connect()) {
                 connection.delete("/api/v1/namespaces/" + open.namespace());
             }
         }

@@ -1,9 +1,11 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.client.chaos.RunPhase;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Connection.Reply;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Connection.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

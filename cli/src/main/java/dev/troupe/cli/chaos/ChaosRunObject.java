@@ -1,5 +1,7 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.client.chaos.RunPhase;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;

@@ -1,9 +1,14 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.client.chaos.ClusterUnderChaos;
+import dev.troupe.client.chaos.RunPhase;
+import dev.troupe.client.chaos.ChaosSession;
+import dev.troupe.client.chaos.ScenarioFile;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.host.file.LockFile;
 import java.io.IOException;
@@ -40,7 +45,7 @@ public final class ChaosServer {
      * @throws IllegalStateException if there is no cluster, or another process does the same for it
      */
     public void serve() throws IOException, InterruptedException {
-        ClusterUnderChaos cluster = ClusterUnderChaos.in(directory, new LocalCluster(directory, say));
+        ClusterUnderChaos cluster = LocalTarget.cluster(directory, new LocalCluster(directory, say));
         try (LockFile _ = LockFile.tryAcquire(repair.lockFile("chaos-serve.lock"))
                 .orElseThrow(() -> new IllegalStateException("another troupe chaos serve works for this cluster"))) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::end, "chaos-serve-end"));
@@ -109,7 +114,7 @@ public final class ChaosServer {
         ChaosSession session;
         try {
             session = ChaosSession.prepare(
-                    LocalTarget.in(directory, say), PlanFile.parse(object.plan()), object.isForced(), say);
+                    LocalTarget.in(directory, say), ScenarioFile.parse(object.plan()), object.isForced(), say);
         } catch (IOException | RuntimeException refused) {
             write(api, object, ChaosRunStatus.of(RunPhase.REFUSED, Failures.text(refused)));
             return;

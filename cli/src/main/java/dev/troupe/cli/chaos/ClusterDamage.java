@@ -1,5 +1,9 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.client.access.ClusterDirectory;
+
+import dev.troupe.client.chaos.Damage;
+
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalDatabase;
@@ -61,7 +65,7 @@ public final class ClusterDamage {
     private void onDatabases(Damage damage, Consumer<LocalDatabase> shared, Consumer<LocalNode> embedded) {
         if (hasSharedDatabase()) {
             shared.accept(cluster.database());
-        } else if (damage.host().equals(ClusterState.DATABASE_HOST)) {
+        } else if (damage.host().equals(ClusterDirectory.DATABASE_HOST)) {
             cluster.nodes().forEach(node -> embedded.accept(cluster.node(node.name())));
         } else {
             embedded.accept(node(damage));

@@ -1,6 +1,23 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+
+import dev.troupe.api.Authority;
+
+import dev.troupe.client.access.LocalNodeStatus;
+
+import java.net.URI;
+
+
+import dev.troupe.client.chaos.ScheduledFault;
+import dev.troupe.client.chaos.ClusterFacts;
+import dev.troupe.client.chaos.ChaosTarget;
+import dev.troupe.client.chaos.ClusterUnderChaos;
+import dev.troupe.client.chaos.FaultAction;
+import dev.troupe.client.chaos.ChaosScenario;
+import dev.troupe.client.chaos.Damage;
+
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.cli.local.LocalCluster;
@@ -21,7 +38,7 @@ public final class LocalTarget extends ChaosTarget {
     private LocalTarget(ClusterDirectory directory, Consumer<String> say) throws IOException {
         this.directory = directory;
         this.local = new LocalCluster(directory, say);
-        this.cluster = ClusterUnderChaos.in(directory, local);
+        this.cluster = cluster(directory, local);
         this.state = local.state().orElseThrow();
         this.repair = new ChaosRepair(directory, say);
     }
@@ -39,12 +56,12 @@ public final class LocalTarget extends ChaosTarget {
     }
 
     @Override
-    ClusterUnderChaos cluster() {
+    public ClusterUnderChaos cluster() {
         return cluster;
     }
 
     @Override
-    ClusterFacts facts(ChaosPlan plan) throws InterruptedException {
+    public ClusterFacts facts(ChaosScenario plan) throws InterruptedException {
         return cluster.facts(
                 plan,
                 state.databaseHost().isPresent(),
@@ -53,17 +70,17 @@ public final class LocalTarget extends ChaosTarget {
                 has(plan, FaultAction.FILL_DISK) ? local.disk().sharedWith() : Optional.empty());
     }
 
-    private static boolean has(ChaosPlan plan, FaultAction action) {
+    private static boolean has(ChaosScenario plan, FaultAction action) {
         return plan.faults().stream().anyMatch(fault -> fault.action() == action);
     }
 
     @Override
-    List<String> problems(ChaosPlan plan) {
+    public List<String> problems(ChaosScenario plan) {
         return List.of();
     }
 
     @Override
-    Hosts open(String namespace) throws IOException {
+    public Hosts open(String namespace) throws IOException {
         return new LocalHosts(new OpenDamage(repair.file(), namespace), RepairProcess.start(directory, namespace));
     }
 
@@ -78,7 +95,7 @@ public final class LocalTarget extends ChaosTarget {
         }
 
         @Override
-        public Runnable inflict(PlannedFault fault) {
+        public Runnable inflict(ScheduledFault fault) {
             List<Damage> all =
                     fault.damage(state.hosts().stream().map(NodeState::name).toList());
             try {
@@ -121,4 +138,26 @@ public final class LocalTarget extends ChaosTarget {
             afterCrash.close();
         }
     }
+
+
+    /**
+     * The local cluster in this directory.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    static ClusterUnderChaos cluster(ClusterDirectory directory, LocalCluster local) throws IOException {
+        ClusterState state = local.state()
+                .orElseThrow(
+                        () -> new IllegalStateException("no cluster in " + directory.root() + "; run troupe up first"));
+        List<URI> servers = state.controlNodes().stream()
+                .map(node -> Authority.https(node.address(), LocalNodeStatus.API_PORT))
+                .toList();
+        return new ClusterUnderChaos(
+                names(state.nodes()), names(state.controlNodes()), servers, Credentials.read(directory.kubeconfig()));
+    }
+
+    private static List<String> names(List<NodeState> nodes) {
+        return nodes.stream().map(NodeState::name).toList();
+    }
+
 }

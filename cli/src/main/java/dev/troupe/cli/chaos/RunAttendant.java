@@ -1,7 +1,10 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Worker;
+import dev.troupe.client.chaos.FaultResult;
+import dev.troupe.client.chaos.ChaosSession;
+
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Worker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** {@code troupe chaos}: breaks parts of a cluster by a plan, repairs them, and reports what clients saw. */
+/** The faults of local clusters, their repair, and {@code troupe chaos serve}. */
 @NullMarked
 package dev.troupe.cli.chaos;
 

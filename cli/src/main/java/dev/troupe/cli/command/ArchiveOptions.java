@@ -1,5 +1,8 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.command.LayoutOptions;
+import dev.troupe.client.command.DirectoryOption;
+
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupSettings;
 import java.io.IOException;

@@ -1,11 +1,13 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.history.HistoryQuery;
+
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.BackupTrial;
 import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.cli.history.SecretKeysFile;
+import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.TrialRestoration;
 import dev.troupe.protocol.history.PointInTime;
@@ -53,7 +55,7 @@ public final class BackupVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
-        PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
+        PointInTime moment = at == null ? null : HistoryQuery.resolve("--at", at);
         if (source != null && !BackupPlace.isNamedBy(source)) {
             Path file = Path.of(source);
             Map<String, byte[]> secretKeys = SecretKeysFile.find(file, keys);

@@ -1,5 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.command.DirectoryOption;
+
 import dev.troupe.cli.local.LocalCluster;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,12 +1,17 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.history.HistoryQuery;
+
+import dev.troupe.client.command.BackupCommand;
+import dev.troupe.client.command.ClusterOptions;
+
+import dev.troupe.client.access.Credentials;
 import dev.troupe.cli.fork.Fork;
 import dev.troupe.cli.fork.ForkSource;
 import dev.troupe.cli.fork.UnprivilegedFork;
 import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.cli.history.SecretKeysFile;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.history.SecretKeysFile;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.history.PointInTime;
@@ -50,7 +55,7 @@ public final class ForkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
+        PointInTime moment = at == null ? null : HistoryQuery.resolve("--at", at);
         if (nodes < 1 || nodes > MOST_NODES) {
             throw new IllegalArgumentException("--nodes " + nodes + ": must be between 1 and " + MOST_NODES);
         }

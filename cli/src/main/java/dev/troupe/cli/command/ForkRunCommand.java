@@ -1,5 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.history.HistoryQuery;
+
 import dev.troupe.cli.fork.UnprivilegedFork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +25,7 @@ public final class ForkRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        UnprivilegedFork.runInside(backup, at == null ? null : RestoreCommand.moment("--at", at), socket);
+        UnprivilegedFork.runInside(backup, at == null ? null : HistoryQuery.resolve("--at", at), socket);
         return 0;
     }
 }

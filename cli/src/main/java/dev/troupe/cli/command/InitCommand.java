@@ -1,16 +1,18 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.history.HistoryQuery;
+
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.authentication.BootstrapToken;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.cli.join.BackupInitialization;
 import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
-import dev.troupe.cli.join.ServerAddress;
-import dev.troupe.cli.join.TimeToLive;
+import dev.troupe.client.access.ServerAddress;
+import dev.troupe.client.token.TimeToLive;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.JoinRequest;
@@ -202,7 +204,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private int fromBackup(String name) throws IOException, SQLException {
-        PointInTime moment = at == null ? null : RestoreCommand.moment("--at", at);
+        PointInTime moment = at == null ? null : HistoryQuery.resolve("--at", at);
         Path data = machine.layout().data();
         if (Path.of(name).toAbsolutePath().normalize().startsWith(data)) {
             throw new IllegalArgumentException("move the backups out of " + data

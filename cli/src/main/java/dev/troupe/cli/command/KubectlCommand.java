@@ -1,6 +1,8 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.cli.history.PastProgram;
+import dev.troupe.client.command.DirectoryOption;
+
+import dev.troupe.client.history.PastProgram;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;
 import java.nio.file.Files;

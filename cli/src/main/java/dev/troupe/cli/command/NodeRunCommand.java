@@ -1,5 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.CommandRunner;
+
 import com.typesafe.config.Config;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.cli.local.LocalDatabase;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code troupe node-run FILE}: runs a node in this process. {@code up} and service managers call it. */
 @Command(name = "node-run", hidden = true, description = "Runs a node in this process.")
-public final class NodeRunCommand implements Callable<Integer> {
+public final class NodeRunCommand implements Callable<Integer>, CommandRunner.WritesLog {
     /** The exit code with which the main method keeps the JVM running. */
     public static final int KEEPS_RUNNING = -1;
 

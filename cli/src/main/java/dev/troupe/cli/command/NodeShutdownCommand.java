@@ -1,5 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.CommandRunner;
+
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
 import dev.troupe.host.process.Subprocess;
@@ -38,7 +40,7 @@ import picocli.CommandLine.Parameters;
  * calls it whenever the node stops: with {@code --pods} while the JVM still runs, and again after its end.
  */
 @Command(name = "node-shutdown", hidden = true, description = "Stops a node's containers if its machine shuts down.")
-public final class NodeShutdownCommand implements Callable<Integer> {
+public final class NodeShutdownCommand implements Callable<Integer>, CommandRunner.WritesLog {
     private static final Logger LOG = LoggerFactory.getLogger(NodeShutdownCommand.class);
 
     /** For containers that containerd could not stop. */

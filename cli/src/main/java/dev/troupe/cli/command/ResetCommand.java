@@ -1,6 +1,8 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.client.command.LayoutOptions;
+
+import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.cli.join.Reset;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,12 +1,17 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.history.HistoryQuery;
+
+import dev.troupe.client.command.LayoutOptions;
+import dev.troupe.client.command.DirectoryOption;
+
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.NodeRestoration;
 import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.cli.history.SecretKeysFile;
-import dev.troupe.cli.join.NodeDirectories;
+import dev.troupe.client.history.SecretKeysFile;
+import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalRestoration;
@@ -106,7 +111,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
-        PointInTime moment = at == null ? null : moment("--at", at);
+        PointInTime moment = at == null ? null : HistoryQuery.resolve("--at", at);
         if (source == null) {
             if (moment == null) {
                 throw new IllegalArgumentException("use troupe restore FILE, or troupe restore --at MOMENT");
@@ -218,12 +223,4 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    /** Parses an option's value now, since "10m" would mean another moment later. */
-    static PointInTime moment(String option, String text) {
-        Moment moment = Moment.ofOption(option, text);
-        if (!moment.isExact()) {
-            System.err.println(moment.understood());
-        }
-        return moment.at(Instant.now());
-    }
 }

@@ -1,7 +1,9 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.CommandRunner;
+
 import dev.troupe.cli.backup.NodeRestoration;
-import dev.troupe.cli.history.SecretKeysFile;
+import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.server.settings.NodeFile;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Parameters;
  * {@code restore-run CONF --at TIME --copy FILE} takes this database back to a point in time, and writes a backup before.
  */
 @Command(name = "restore-run", hidden = true, description = "Restores a backup into a node's database.")
-public final class RestoreRunCommand implements Callable<Integer> {
+public final class RestoreRunCommand implements Callable<Integer>, CommandRunner.WritesLog {
     @Parameters(paramLabel = "CONF", index = "0", description = "The node's configuration.")
     private Path configuration = Path.of("node.conf");
 

@@ -1,5 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.client.CommandRunner;
+
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.service.adapter.TakenPorts;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * again. The version before an upgrade writes the command line, so its parameters must stay as they are.
  */
 @Command(name = StandInProcess.COMMAND, hidden = true, description = "Answers DNS queries while a node's JVM is away.")
-public final class StandInCommand implements Callable<Integer> {
+public final class StandInCommand implements Callable<Integer>, CommandRunner.WritesLog {
     private static final Logger LOG = LoggerFactory.getLogger(StandInCommand.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 

@@ -1,6 +1,8 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.command.DirectoryOption;
+
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.protocol.network.NetworkPart;

@@ -1,10 +1,10 @@
 package dev.troupe.cli.fork;
 
 import dev.troupe.api.Failures;
-import dev.troupe.backup.BackupReport;
-import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.history.SecretKeysFile;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.protocol.history.BackupReport;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.history.SecretKeysFile;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalFork;

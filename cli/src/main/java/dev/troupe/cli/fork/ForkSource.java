@@ -5,7 +5,7 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ResourceListView;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.cli.local.LocalFork;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.OriginalNode;

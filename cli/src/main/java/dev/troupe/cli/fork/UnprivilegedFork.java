@@ -2,7 +2,7 @@ package dev.troupe.cli.fork;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.host.file.DurableFiles;

@@ -1,5 +1,8 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
@@ -14,7 +17,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.persistence.history.BackupFiles;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
-import dev.troupe.server.ExpectedJournal;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.server.settings.NodeFile;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.client.access.Administrator;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.troupe.api.ApiException;
@@ -8,7 +12,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.join.EndpointOrder;
 import dev.troupe.protocol.join.JoinRequest;

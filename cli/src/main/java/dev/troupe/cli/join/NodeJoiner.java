@@ -1,9 +1,10 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.authentication.BootstrapToken;
-import dev.troupe.cli.network.EncryptionCheck;
-import dev.troupe.cli.network.UdpPortCheck;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.Identity;

@@ -1,5 +1,7 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.client.access.NodeDirectories;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;

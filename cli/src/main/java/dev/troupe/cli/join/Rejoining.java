@@ -1,8 +1,10 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+
 import com.typesafe.config.Config;
-import dev.troupe.authentication.BootstrapToken;
-import dev.troupe.cli.network.EncryptionCheck;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.persistence.replication.FormerJournal;
 import dev.troupe.persistence.replication.ReplicationSettings;
@@ -16,7 +18,7 @@ import dev.troupe.pki.SigningRequest;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.server.ExpectedJournal;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.SettingsFile;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;

@@ -1,5 +1,7 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.client.manifest.Manifest;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,7 +1,11 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.client.manifest.CreationOrder;
+
+import dev.troupe.client.manifest.Manifest;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

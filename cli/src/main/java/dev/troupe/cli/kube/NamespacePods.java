@@ -1,5 +1,7 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.client.manifest.Workload;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;

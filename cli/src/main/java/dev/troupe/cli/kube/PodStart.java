@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param why it has not been started; empty if nothing is wrong
  */
-record PodStart(Stage stage, String why) implements Comparable<PodStart> {
+public record PodStart(Stage stage, String why) implements Comparable<PodStart> {
     static final PodStart DONE = new PodStart(Stage.STARTED, "");
     static final PodStart UNDER_WAY = new PodStart(Stage.STARTING, "");
 
@@ -58,7 +58,7 @@ record PodStart(Stage stage, String why) implements Comparable<PodStart> {
         };
     }
 
-    static boolean hasEnded(JsonNode pod) {
+    public static boolean hasEnded(JsonNode pod) {
         String phase = Json.text(pod.path("status"), "phase");
         return phase.equals("Succeeded") || phase.equals("Failed");
     }

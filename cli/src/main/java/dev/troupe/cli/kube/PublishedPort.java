@@ -1,5 +1,9 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.client.manifest.Workload;
+
+import dev.troupe.client.manifest.Manifest;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Authority;

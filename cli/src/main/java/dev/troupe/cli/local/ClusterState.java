@@ -1,5 +1,7 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.client.access.ClusterDirectory;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -40,8 +42,7 @@ public record ClusterState(
         List<NodeState> nodes,
         LocalNetwork network,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean replicated) {
-    /** The name of a separate database's host. */
-    public static final String DATABASE_HOST = "database";
+
 
     /** The database that is one PostgreSQL of the cluster's own, on a separate host. */
     public static final String SHARED = "shared";
@@ -115,7 +116,7 @@ public record ClusterState(
     public Optional<NodeState> databaseHost() {
         return database.equals(SHARED) || (database.equals("embedded") && nodes.size() > 1 && !replicated)
                 ? Optional.of(new NodeState(
-                        DATABASE_HOST,
+                        ClusterDirectory.DATABASE_HOST,
                         LocalNetworkBridge.nodeAddress(underlay().own(), DATABASE_NUMBER),
                         DATABASE_NUMBER))
                 : Optional.empty();

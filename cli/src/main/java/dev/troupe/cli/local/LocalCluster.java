@@ -1,5 +1,9 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
+import dev.troupe.client.access.ClusterDirectory;
+
 import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.cli.local.ClusterState.NodeState;
@@ -29,8 +33,7 @@ import java.util.function.Consumer;
 
 /** A cluster on this machine: creates, finds, stops and removes it. */
 public final class LocalCluster {
-    /** The port on which a node serves the API. */
-    public static final int API_PORT = 6443;
+
 
     private static final int MOST_VOTERS = 5;
 
@@ -88,13 +91,6 @@ public final class LocalCluster {
         }
     }
 
-    /**
-     * A node as this machine sees it; only the API knows whether it is ready.
-     *
-     * @param pid of its JVM, 0 if it does not run
-     * @param since when it runs, empty if it does not
-     */
-    public record NodeStatus(String name, long pid, List<String> role, String address, String since) {}
 
     /** The cluster in this directory, if one was made. */
     public Optional<ClusterState> state() {
@@ -288,7 +284,7 @@ public final class LocalCluster {
 
     /** The URL of the API. */
     public static String server(ClusterState cluster) {
-        return Authority.https(cluster.apiAddress(), API_PORT).toString();
+        return Authority.https(cluster.apiAddress(), LocalNodeStatus.API_PORT).toString();
     }
 
     /** Stops every process of the cluster; its state stays. */
@@ -352,7 +348,7 @@ public final class LocalCluster {
     }
 
     /** The current state of the nodes. */
-    public List<NodeStatus> nodes() {
+    public List<LocalNodeStatus> nodes() {
         return state().map(cluster -> {
                     LocalNetworkBridge networkBridge = new LocalNetworkBridge(cluster);
                     return cluster.nodes().stream()
@@ -362,9 +358,9 @@ public final class LocalCluster {
                 .orElse(List.of());
     }
 
-    private NodeStatus status(ClusterState cluster, NodeState node, LocalNetworkBridge networkBridge) {
+    private LocalNodeStatus status(ClusterState cluster, NodeState node, LocalNetworkBridge networkBridge) {
         NodeProcess process = new NodeProcess(directory, cluster, node, networkBridge);
-        return new NodeStatus(
+        return new LocalNodeStatus(
                 node.name(),
                 process.running().map(ProcessHandle::pid).orElse(0L),
                 node.roles(),

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.cli.network.EncryptionCheck;
+import dev.troupe.cli.join.EncryptionCheck;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;

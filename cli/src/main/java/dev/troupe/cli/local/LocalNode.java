@@ -1,5 +1,7 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.client.access.ClusterDirectory;
+
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.cli.local.ClusterState.NodeState;

@@ -1,5 +1,7 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.client.access.ClusterDirectory;
+
 import dev.troupe.api.Failures;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.node.adapter.ContainerdImages;

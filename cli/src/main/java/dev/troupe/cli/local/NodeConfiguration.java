@@ -1,5 +1,9 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
+import dev.troupe.client.access.ClusterDirectory;
+
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Authority;
@@ -111,7 +115,7 @@ final class NodeConfiguration {
             settings.put(
                     "troupe.worker.servers",
                     cluster.controlNodes().stream()
-                            .map(control -> Authority.of(control.address(), LocalCluster.API_PORT))
+                            .map(control -> Authority.of(control.address(), LocalNodeStatus.API_PORT))
                             .toList());
         } else {
             settings.putAll(controlSettings(data));
@@ -133,7 +137,7 @@ final class NodeConfiguration {
     private Map<String, Object> controlSettings(Path data) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("troupe.machine.pki", directory.pki().toString());
-        settings.put("troupe.api.port", LocalCluster.API_PORT);
+        settings.put("troupe.api.port", LocalNodeStatus.API_PORT);
         settings.put("pekko.remote.artery.canonical.hostname", Authority.bracketed(node.address()));
         if (database == null) {
             settings.put("troupe.persistence.database", cluster.database());

@@ -1,5 +1,9 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.client.chaos.FaultAction;
+import dev.troupe.client.chaos.ChaosScenario;
+import dev.troupe.client.chaos.ScenarioFile;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,7 +33,7 @@ class ChaosRunObjectTest {
         assertThat(run.isForced()).isTrue();
         assertThat(run.isStopped()).isFalse();
         assertThat(run.isNew()).isTrue();
-        ChaosPlan plan = PlanFile.parse(run.plan());
+        ChaosScenario plan = ScenarioFile.parse(run.plan());
         assertThat(plan.nodes()).isEqualTo(2);
         assertThat(plan.faults()).hasToString("[kill-node node-1 for 5s]");
     }
@@ -68,7 +72,7 @@ class ChaosRunObjectTest {
         assertThat(names(spec)).containsExactlyInAnyOrder("limits", "urls", "faults", "force", "stop");
         assertThat(names(spec.at("/limits/properties"))).containsExactlyInAnyOrder("nodes", "pods");
         assertThat(Json.texts(fault.at("/action/enum"))).isEqualTo(FaultAction.names());
-        assertThat(names(fault)).containsExactlyInAnyOrderElementsOf(PlanFile.faultFields());
+        assertThat(names(fault)).containsExactlyInAnyOrderElementsOf(ScenarioFile.faultFields());
     }
 
     private static List<String> names(JsonNode object) {

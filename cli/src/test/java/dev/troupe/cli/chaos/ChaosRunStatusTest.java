@@ -1,10 +1,17 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.client.chaos.RunPhase;
+import dev.troupe.client.chaos.ClientReport;
+import dev.troupe.client.chaos.FaultResult;
+import dev.troupe.client.chaos.RunReport;
+import dev.troupe.client.chaos.ScheduledFault;
+import dev.troupe.client.chaos.ScenarioFile;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class ChaosRunStatusTest {
     private static final Instant END = Instant.parse("2026-01-01T00:01:00.5Z");
-    private static final PlannedFault FAULT = PlanFile.parse(
+    private static final ScheduledFault FAULT = ScenarioFile.parse(
                     "faults: [{action: kill-node, node: node-2, for: 5s}]".getBytes(StandardCharsets.UTF_8))
             .faults()
             .getFirst();

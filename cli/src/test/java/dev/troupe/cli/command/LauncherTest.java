@@ -3,7 +3,7 @@ package dev.troupe.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.host.file.FileTrees;
-import dev.troupe.server.TroupeVersion;
+import dev.troupe.version.TroupeVersion;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

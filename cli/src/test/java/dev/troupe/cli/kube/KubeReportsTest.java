@@ -1,5 +1,7 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.client.manifest.Manifest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,5 +1,8 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.client.manifest.ManifestFile;
+import dev.troupe.client.manifest.Manifest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

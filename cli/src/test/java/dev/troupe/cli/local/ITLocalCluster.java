@@ -1,5 +1,7 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.client.access.ClusterDirectory;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

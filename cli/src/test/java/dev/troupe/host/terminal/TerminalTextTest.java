@@ -8,10 +8,10 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.YamlDocuments;
-import dev.troupe.cli.history.DifferenceText;
-import dev.troupe.cli.history.StatePrinter;
-import dev.troupe.cli.history.StateTable;
-import dev.troupe.cli.history.StoryLine;
+import dev.troupe.client.history.DifferenceText;
+import dev.troupe.client.history.StatePrinter;
+import dev.troupe.client.history.StateTable;
+import dev.troupe.client.history.ChangeLine;
 import dev.troupe.server.logging.NodeLogEncoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class TerminalTextTest {
         table.add(event);
         table.print(out);
 
-        assertThat(StoryLine.of(event))
+        assertThat(ChangeLine.of(event))
                 .endsWith(": " + SHOWN + "; " + SHOWN + '=' + SHOWN)
                 .hasLineCount(1);
         assertThat(new DifferenceText().add(event)).isEqualTo("~ /" + SHOWN + "\n    + " + SHOWN + ": " + SHOWN);

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteOptions;

@@ -11,7 +11,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.NodeIdentity;

@@ -1,7 +1,7 @@
 package dev.troupe.cluster.membership;
 
 import dev.troupe.api.Authority;
-import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.Authorities;
 import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.IdentityFile;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.join.JoinRequest;

@@ -9,7 +9,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.authentication.BootstrapTokenSecret;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;

@@ -1,5 +1,7 @@
 package dev.troupe.history.past;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import java.time.Duration;
 
 import dev.troupe.apiserver.request.PastPath;

@@ -1,5 +1,7 @@
 package dev.troupe.httpserver;
 
+import dev.troupe.protocol.node.NodePaths;
+
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -14,14 +16,13 @@ import org.slf4j.LoggerFactory;
 
 /** The paths that change the log level of this process, on the API and on a node's port. */
 public final class DebugFlags {
-    /** Troupe's own path: GET shows the levels, PUT takes {@code LEVEL} or {@code LOGGER=LEVEL}. */
-    public static final String LOG_LEVEL_PATH = "/debug/flags/log-level";
+
 
     /** Kubernetes' path: PUT takes a verbosity. */
     private static final String VERBOSITY_PATH = "/debug/flags/v";
 
     private static final Logger LOG = LoggerFactory.getLogger(DebugFlags.class);
-    private static final List<String> PATHS = List.of(VERBOSITY_PATH, LOG_LEVEL_PATH);
+    private static final List<String> PATHS = List.of(VERBOSITY_PATH, NodePaths.LOG_LEVEL);
     private static final int MAX_BODY_BYTES = 512;
     private static final int DEBUG_VERBOSITY = 4;
     private static final int TRACE_VERBOSITY = 6;

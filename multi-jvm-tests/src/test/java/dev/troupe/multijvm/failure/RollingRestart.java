@@ -5,7 +5,7 @@ import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static dev.troupe.multijvm.SeveralNodes.awaitValue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.chaos.client.ConfigMaps;
+import dev.troupe.client.chaos.load.ConfigMaps;
 import dev.troupe.consistency.client.WatchClient;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;

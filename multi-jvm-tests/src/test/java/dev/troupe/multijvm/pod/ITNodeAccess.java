@@ -14,7 +14,7 @@ import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.apiserver.health.HealthChecks;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.authorization.Authorizer;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.multijvm.ClusterExtension;

@@ -4,7 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.feed.JournalIdentity;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -113,7 +113,7 @@ public final class ControlNodeAddresses {
 
     /** The parameter by which a control node with another journal refuses this worker, after an {@code &}; empty at first. */
     String journalParameter() {
-        return journal.map(known -> '&' + GatewayPaths.JOURNAL + '=' + known.text())
+        return journal.map(known -> '&' + WorkerPaths.JOURNAL + '=' + known.text())
                 .orElse("");
     }
 

@@ -8,7 +8,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.protocol.feed.JournalIdentity;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.time.BackOff;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -158,7 +158,7 @@ public final class ControlPlaneClient implements AutoCloseable {
      */
     public CompletableFuture<String> certify(String certificateRequest) {
         return create(
-                        GatewayPaths.of(node, GatewayPaths.CERTIFICATE),
+                        WorkerPaths.of(node, WorkerPaths.CERTIFICATE),
                         Json.object().put("certificateRequest", certificateRequest))
                 .thenApply(answer -> Json.text(answer, "certificate"));
     }
@@ -195,7 +195,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     private CompletableFuture<Long> committedHead() {
         try {
             RestRequest request =
-                    server().get(GatewayPaths.of(node, GatewayPaths.HEAD)).timeout(HEAD_TIMEOUT);
+                    server().get(WorkerPaths.of(node, WorkerPaths.HEAD)).timeout(HEAD_TIMEOUT);
             return request.sendAsync().thenApply(response -> {
                 if (response.status() != OK) {
                     throw StatusErrors.of(response);
@@ -243,7 +243,7 @@ public final class ControlPlaneClient implements AutoCloseable {
     private void listen(RestClient server) throws IOException, InterruptedException {
         FeedSession session = new FeedSession(feed, revision -> accept(server, revision));
         long atLeast = Math.max(Math.max(feed.head(), seen.revision()), servers.eraStart());
-        HttpResponse<InputStream> response = server.get(GatewayPaths.of(node, GatewayPaths.FEED) + "?atLeast="
+        HttpResponse<InputStream> response = server.get(WorkerPaths.of(node, WorkerPaths.FEED) + "?atLeast="
                         + atLeast + servers.journalParameter() + seen.parameters() + '&'
                         + session.query(node, deltas))
                 .timeout(FIRST_WORD.multipliedBy(patience()))
@@ -254,7 +254,7 @@ public final class ControlPlaneClient implements AutoCloseable {
                 throw StatusErrors.of(response.statusCode(), String.valueOf(lines.readLine()));
             }
             response.headers()
-                    .firstValue(GatewayPaths.JOURNAL_HEADER)
+                    .firstValue(WorkerPaths.JOURNAL_HEADER)
                     .flatMap(JournalIdentity::parse)
                     .ifPresent(servers::follow);
             heardNanos = System.nanoTime();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.node.TextDelta;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** A line of a worker's feed, see {@link GatewayPaths}. It depends only on its text, so workers in one JVM can share it. */
+/** A line of a worker's feed, see {@link WorkerPaths}. It depends only on its text, so workers in one JVM can share it. */
 public sealed interface FeedLine {
 
     /** The objects of these buckets follow; the worker has the others already. Nobody may change the set. */
@@ -78,11 +78,11 @@ public sealed interface FeedLine {
         long revision = line.path("revision").asLong();
         String traceparent = line.path("traceparent").textValue();
         return switch (Json.text(line, "type")) {
-            case GatewayPaths.BEGIN_LINE ->
+            case WorkerPaths.BEGIN_LINE ->
                 new Begin(revision, BitSet.valueOf(Base64.getDecoder().decode(Json.text(line, "buckets"))));
-            case GatewayPaths.SYNCED_LINE -> new Synced(revision);
-            case GatewayPaths.HEAD_LINE -> new Head(revision);
-            case GatewayPaths.DELTA_LINE -> new Delta(key(line), line);
+            case WorkerPaths.SYNCED_LINE -> new Synced(revision);
+            case WorkerPaths.HEAD_LINE -> new Head(revision);
+            case WorkerPaths.DELTA_LINE -> new Delta(key(line), line);
             case "DELETED" -> new Gone(key(line), traceparent);
             default -> {
                 ObjectNode object = (ObjectNode) line.path("object");

@@ -1,7 +1,7 @@
 package dev.troupe.node.remote;
 
 import dev.troupe.protocol.node.CacheDigest;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -34,11 +34,11 @@ public final class FeedSession {
 
     /** The parameters that ask a control node for what the worker of this name lacks. */
     public String query(String node, boolean deltas) {
-        return GatewayPaths.DELTAS
+        return WorkerPaths.DELTAS
                 + '='
                 + deltas
                 + '&'
-                + GatewayPaths.RESUME
+                + WorkerPaths.RESUME
                 + '='
                 + feed.digest(node).text();
     }

@@ -6,7 +6,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ final class SeenChange {
         Mark mark = newest;
         return mark.equals(NONE)
                 ? ""
-                : '&' + GatewayPaths.SEEN + '=' + mark.key() + '&' + GatewayPaths.SEEN_AT + '=' + mark.revision();
+                : '&' + WorkerPaths.SEEN + '=' + mark.key() + '&' + WorkerPaths.SEEN_AT + '=' + mark.revision();
     }
 
     synchronized void storeIfDue(long nanos) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.pki.client.RestResponse;
-import dev.troupe.protocol.node.GatewayPaths;
+import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.node.NodeLeaseService;
 import java.time.Duration;
@@ -83,7 +83,7 @@ public final class WorkerLease implements AutoCloseable {
             Duration timeout,
             LongConsumer renewed,
             Thread.Builder threads) {
-        this.path = GatewayPaths.of(node, GatewayPaths.LEASE);
+        this.path = WorkerPaths.of(node, WorkerPaths.LEASE);
         this.lease = lease;
         this.servers = servers;
         this.tls = tls;

@@ -1,5 +1,7 @@
 package dev.troupe.node.server;
 
+import dev.troupe.protocol.node.NodePaths;
+
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.httpserver.Answer;
@@ -113,11 +115,11 @@ final class EndpointHandler {
             DebugFlags.serve(path, requestContext);
             return;
         }
-        if (method == HttpMethod.POST && path.equals(KubeletServer.MOVED_PATH)) {
+        if (method == HttpMethod.POST && path.equals(NodePaths.MOVED)) {
             moved(requestContext);
             return;
         }
-        if (method == HttpMethod.POST && path.equals(KubeletServer.SUCCESSOR_PATH)) {
+        if (method == HttpMethod.POST && path.equals(NodePaths.SUCCESSOR)) {
             successorCalls(requestContext);
             return;
         }

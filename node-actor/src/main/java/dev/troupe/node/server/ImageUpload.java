@@ -1,5 +1,7 @@
 package dev.troupe.node.server;
 
+import dev.troupe.protocol.node.NodePaths;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -35,7 +37,7 @@ final class ImageUpload {
     }
 
     static boolean isAskedFor(HttpMethod method, String path) {
-        return method == HttpMethod.POST && path.equals(KubeletServer.IMAGES_PATH);
+        return method == HttpMethod.POST && path.equals(NodePaths.IMAGES);
     }
 
     /** Reads a body of any size, at the speed of the disk. */

@@ -2,7 +2,7 @@ package dev.troupe.node.server;
 
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authentication.AuthorityWatch;
-import dev.troupe.authentication.ClientCertificates;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
 import dev.troupe.authentication.Tls;
 import dev.troupe.authentication.Tokens;
@@ -39,14 +39,7 @@ import org.slf4j.LoggerFactory;
  * {@link KubeletAuth} decides who may use it.
  */
 public final class KubeletServer {
-    /** The path for image archives; other paths are a kubelet's. */
-    public static final String IMAGES_PATH = "/troupe/images";
 
-    /** Where a control node posts its new {@code ?address=HOST:PORT}. */
-    public static final String MOVED_PATH = "/troupe/control-node";
-
-    /** Where a restored cluster posts its {@code ?revision=NUMBER} to the control nodes that it has replaced. */
-    public static final String SUCCESSOR_PATH = "/troupe/successor";
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeletServer.class);
     /** A command that fits into a request to the API must fit here with any encoding. */
@@ -139,12 +132,12 @@ public final class KubeletServer {
         return port;
     }
 
-    /** @param listener receives what is posted to {@link #MOVED_PATH}; may block */
+    /** @param listener receives what is posted to {@link #NodePaths.MOVED}; may block */
     public void whenControlNodeMoves(Consumer<String> listener) {
         handler.whenControlNodeMoves(listener);
     }
 
-    /** @param listener receives what is posted to {@link #SUCCESSOR_PATH}; may block */
+    /** @param listener receives what is posted to {@link #NodePaths.SUCCESSOR}; may block */
     public void whenSuccessorCalls(LongConsumer listener) {
         handler.whenSuccessorCalls(listener);
     }

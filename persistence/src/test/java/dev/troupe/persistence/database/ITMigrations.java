@@ -1,5 +1,7 @@
 package dev.troupe.persistence.database;
 
+import dev.troupe.protocol.journal.SchemaState;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,15 +54,15 @@ class ITMigrations {
     void tellsWhatAnUpgradeWouldMigrate() throws Exception {
         DatabaseAddress address = TestDatabase.create();
         try (Database database = new Database(() -> address, Duration.ofSeconds(5), 2)) {
-            assertThat(SchemaState.read(database).stored()).isZero();
-            assertThat(SchemaState.read(database).pending())
+            assertThat(StoredSchema.read(database).stored()).isZero();
+            assertThat(StoredSchema.read(database).pending())
                     .startsWith("1 journal")
                     .hasSize(Migrations.NEWEST);
             assertThat(texts(address, "SELECT to_regclass('troupe_schema_history')::text"))
                     .containsExactly((String) null);
             database.migrate(Duration.ofSeconds(20));
             int newest = Migrations.NEWEST;
-            assertThat(SchemaState.read(database))
+            assertThat(StoredSchema.read(database))
                     .isEqualTo(new SchemaState(newest, newest, 0, Migrations.OLDEST_BESIDE, List.of()));
         }
     }
@@ -72,7 +74,7 @@ class ITMigrations {
             database.migrate(Duration.ofSeconds(20));
             Migrations.finish(database.source());
             Migrations.finish(database.source());
-            assertThat(SchemaState.read(database).finished()).isEqualTo(Migrations.NEWEST);
+            assertThat(StoredSchema.read(database).finished()).isEqualTo(Migrations.NEWEST);
             database.migrate(Duration.ofSeconds(20));
             int next = Migrations.NEWEST + 1;
             texts(address, "INSERT INTO finished_upgrade VALUES (" + next + ") RETURNING ''");

@@ -1,5 +1,7 @@
 package dev.troupe.server.settings;
 
+import dev.troupe.cluster.join.MoveAnnouncement;
+
 import com.typesafe.config.Config;
 import dev.troupe.api.Authority;
 import java.nio.file.Path;
@@ -72,4 +74,7 @@ public record NodeConfig(
     public Path downFile() {
         return readyFile.resolveSibling("down");
     }
+
+/** This node, for the announcement of a changed address. */
+public MoveAnnouncement.Self moved() { return new MoveAnnouncement.Self(name(), address(), movedFile()); }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.benchmarks;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
 import static dev.troupe.benchmarks.ScaleBenchmark.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -71,7 +73,7 @@ final class Herds {
     }
 
     private static long openPorts(String address) throws IOException {
-        try (Socket _ = new Socket(address, LocalCluster.API_PORT)) {
+        try (Socket _ = new Socket(address, LocalNodeStatus.API_PORT)) {
             return 1;
         } catch (ConnectException starting) {
             return 0;

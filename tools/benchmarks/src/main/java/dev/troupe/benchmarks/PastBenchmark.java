@@ -7,7 +7,7 @@ import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.cluster.GeneratedHistory;
 import dev.troupe.benchmarks.measure.Latencies;
 import dev.troupe.benchmarks.measure.Load;
-import dev.troupe.cli.client.Credentials;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Programs;
 import dev.troupe.kubectl.KubectlProgram;

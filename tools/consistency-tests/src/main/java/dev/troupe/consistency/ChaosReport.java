@@ -1,6 +1,6 @@
 package dev.troupe.consistency;
 
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.fault.FaultKind;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.troupe.consistency;
 
-import dev.troupe.cli.chaos.client.ClusterHealth;
-import dev.troupe.cli.chaos.client.ConfigMaps;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.ObjectCreator;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.ClusterHealth;
+import dev.troupe.client.chaos.load.ConfigMaps;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.ObjectCreator;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.client.JobClient;
 import dev.troupe.consistency.client.RegisterClient;
 import dev.troupe.consistency.client.Scaler;

@@ -1,7 +1,7 @@
 package dev.troupe.consistency;
 
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Connection.Reply;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Connection.Reply;
 import dev.troupe.consistency.fault.ChaosCluster;
 import dev.troupe.consistency.fault.TestLogs;
 import dev.troupe.consistency.history.OperationHistory;

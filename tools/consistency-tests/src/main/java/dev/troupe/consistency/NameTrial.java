@@ -1,9 +1,9 @@
 package dev.troupe.consistency;
 
-import dev.troupe.cli.chaos.client.ConfigMaps;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Connection.Reply;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.ConfigMaps;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Connection.Reply;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.client.NameClient;
 import dev.troupe.consistency.fault.ChaosCluster;
 import dev.troupe.consistency.history.NameStates;

@@ -2,8 +2,8 @@ package dev.troupe.consistency;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.client.JobClient;
 import dev.troupe.consistency.fault.ChaosCluster;
 import dev.troupe.consistency.history.IndexedJob;

@@ -1,9 +1,9 @@
 package dev.troupe.consistency;
 
-import dev.troupe.cli.chaos.client.ConfigMaps;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Survival;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.ConfigMaps;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Survival;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.client.RegisterClient;
 import dev.troupe.consistency.client.WatchClient;
 import dev.troupe.consistency.fault.ChaosCluster;

@@ -1,8 +1,8 @@
 package dev.troupe.consistency;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.client.WidgetClient;
 import dev.troupe.consistency.client.WidgetOperator;
 import dev.troupe.consistency.client.Widgets;

@@ -1,5 +1,7 @@
 package dev.troupe.benchmarks.client;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
 import dev.troupe.cli.local.LocalCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +25,7 @@ public final class Crowd implements AutoCloseable {
     private final ByteBuffer said = ByteBuffer.allocate(8192);
 
     public Crowd(String address, SSLContext tls) {
-        this.server = new InetSocketAddress(address, LocalCluster.API_PORT);
+        this.server = new InetSocketAddress(address, LocalNodeStatus.API_PORT);
         this.tls = tls;
     }
 

@@ -1,11 +1,13 @@
 package dev.troupe.benchmarks.cluster;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
 import dev.troupe.api.Authority;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.measure.NodeProcesses;
-import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.client.JournalStatus;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.JournalStatus;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.host.process.ProcessExit;
@@ -129,7 +131,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** The processes of the nodes, in the order of their names. */
     public List<Long> jvms() {
-        return cluster.nodes().stream().map(LocalCluster.NodeStatus::pid).toList();
+        return cluster.nodes().stream().map(LocalNodeStatus::pid).toList();
     }
 
     /** How many frames the last node has received from the others in total. */
@@ -195,7 +197,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** The names of all nodes, in order. */
     public List<String> nodeNames() {
-        return cluster.nodes().stream().map(LocalCluster.NodeStatus::name).toList();
+        return cluster.nodes().stream().map(LocalNodeStatus::name).toList();
     }
 
     /** The process of the first node, which is in its network namespace. */
@@ -205,7 +207,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** The addresses of all nodes, in order. */
     public List<String> nodeAddresses() {
-        return cluster.nodes().stream().map(LocalCluster.NodeStatus::address).toList();
+        return cluster.nodes().stream().map(LocalNodeStatus::address).toList();
     }
 
     /** Simulates a power failure of a node. Returns when all of it has ended. */
@@ -232,7 +234,7 @@ public final class BenchCluster implements AutoCloseable {
                 .orElseThrow()
                 .address();
         return new ApiClient(
-                Credentials.read(directory.kubeconfig()).at(Authority.https(address, LocalCluster.API_PORT)));
+                Credentials.read(directory.kubeconfig()).at(Authority.https(address, LocalNodeStatus.API_PORT)));
     }
 
     /** The current processes of the node. */

@@ -1,5 +1,7 @@
 package dev.troupe.benchmarks.fleet;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
@@ -54,7 +56,7 @@ public final class Fleet implements AutoCloseable {
         this.folder = Files.createTempDirectory(MEMORY, "troupe-fleet");
         List<String> arguments =
                 new ArrayList<>(List.of(folder.toString(), cluster.authority().toString()));
-        cluster.nodeAddresses().forEach(address -> arguments.add(Authority.of(address, LocalCluster.API_PORT)));
+        cluster.nodeAddresses().forEach(address -> arguments.add(Authority.of(address, LocalNodeStatus.API_PORT)));
         this.machine =
                 new FleetMachine(cluster.bridge(), cluster.nodeAddresses().getFirst());
         this.lasting = new FleetJvm(machine, arguments, folder.resolve("lasting.log"));

@@ -1,7 +1,7 @@
 package dev.troupe.consistency.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.client.chaos.load.Connection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.troupe.consistency.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Connection.Reply;
-import dev.troupe.cli.chaos.client.Violation;
-import dev.troupe.cli.chaos.client.Worker;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Connection.Reply;
+import dev.troupe.client.chaos.load.Violation;
+import dev.troupe.client.chaos.load.Worker;
 import dev.troupe.consistency.history.IndexedJob;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.troupe.consistency.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.MicroTime;
-import dev.troupe.cli.chaos.client.Connection.Reply;
+import dev.troupe.client.chaos.load.Connection.Reply;
 import dev.troupe.consistency.history.Reign;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.troupe.consistency.client;
 
-import dev.troupe.cli.chaos.client.ConfigMaps;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Connection.Reply;
-import dev.troupe.cli.chaos.client.Worker;
+import dev.troupe.client.chaos.load.ConfigMaps;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Connection.Reply;
+import dev.troupe.client.chaos.load.Worker;
 import dev.troupe.consistency.history.Operation;
 import dev.troupe.consistency.history.Operation.Call;
 import dev.troupe.consistency.history.Operation.Outcome;

@@ -1,7 +1,7 @@
 package dev.troupe.consistency.client;
 
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Worker;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Worker;
 import java.util.Random;
 
 /** Changes the replicas of a Deployment, again and again. */

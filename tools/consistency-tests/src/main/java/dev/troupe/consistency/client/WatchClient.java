@@ -1,8 +1,8 @@
 package dev.troupe.consistency.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.chaos.client.ConfigMaps;
-import dev.troupe.cli.chaos.client.Connection;
+import dev.troupe.client.chaos.load.ConfigMaps;
+import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.consistency.history.Seen;
 import java.util.ArrayList;
 import java.util.List;

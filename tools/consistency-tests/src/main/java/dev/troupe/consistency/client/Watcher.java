@@ -2,8 +2,8 @@ package dev.troupe.consistency.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Worker;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Worker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package dev.troupe.consistency.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.chaos.client.Connection.Reply;
-import dev.troupe.cli.chaos.client.Worker;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.chaos.load.Connection.Reply;
+import dev.troupe.client.chaos.load.Worker;
 import dev.troupe.consistency.history.Reign;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.troupe.consistency.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.chaos.client.ConfigMaps;
+import dev.troupe.client.chaos.load.ConfigMaps;
 
 /**
  * The custom resource of {@link WidgetOperator}. A Widget wants a number of ConfigMaps, its parts, which have its name

@@ -1,10 +1,12 @@
 package dev.troupe.consistency.fault;
 
+import dev.troupe.client.access.LocalNodeStatus;
+
 import dev.troupe.cli.chaos.ClusterDamage;
-import dev.troupe.cli.chaos.client.Connection;
-import dev.troupe.cli.client.Credentials;
-import dev.troupe.cli.client.JournalStatus;
-import dev.troupe.cli.local.ClusterDirectory;
+import dev.troupe.client.chaos.load.Connection;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.JournalStatus;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
@@ -61,7 +63,7 @@ public final class ChaosCluster implements AutoCloseable {
 
     private void createDisks() throws IOException {
         if (hasSharedDatabase()) {
-            createDisk(ClusterState.DATABASE_HOST, directory.data(ClusterState.DATABASE_HOST));
+            createDisk(ClusterDirectory.DATABASE_HOST, directory.data(ClusterDirectory.DATABASE_HOST));
         }
         for (int number = 1; !hasSharedDatabase() && number <= spec.nodes(); number++) {
             createDisk("node-" + number, directory.data("node-" + number).resolve("database"));
@@ -133,13 +135,13 @@ public final class ChaosCluster implements AutoCloseable {
 
     /** The names of the nodes. */
     public List<String> nodeNames() {
-        return cluster.nodes().stream().map(LocalCluster.NodeStatus::name).toList();
+        return cluster.nodes().stream().map(LocalNodeStatus::name).toList();
     }
 
     /** The URL of the API on every node. */
     public List<URI> servers() {
         return cluster.nodes().stream()
-                .map(node -> URI.create("https://" + node.address() + ':' + LocalCluster.API_PORT))
+                .map(node -> URI.create("https://" + node.address() + ':' + LocalNodeStatus.API_PORT))
                 .toList();
     }
 

@@ -1,7 +1,9 @@
 package dev.troupe.consistency.fault;
 
+import dev.troupe.client.access.ClusterDirectory;
+
 import dev.troupe.cli.chaos.ClusterDamage;
-import dev.troupe.cli.chaos.Damage;
+import dev.troupe.client.chaos.Damage;
 import dev.troupe.cli.local.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Random;
  * @param end ends it
  */
 public record Fault(FaultKind kind, String where, Runnable begin, Runnable end) {
-    private static final String DATABASE = ClusterState.DATABASE_HOST;
+    private static final String DATABASE = ClusterDirectory.DATABASE_HOST;
 
     /** A fault of this kind in a random place; every second one hits the journal's leader. */
     static Fault random(FaultKind kind, ChaosCluster cluster, Random random) {

@@ -1,7 +1,7 @@
 package dev.troupe.consistency.history;
 
-import dev.troupe.cli.chaos.client.Violation;
-import dev.troupe.cli.chaos.client.Write;
+import dev.troupe.client.chaos.load.Violation;
+import dev.troupe.client.chaos.load.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.troupe.consistency.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

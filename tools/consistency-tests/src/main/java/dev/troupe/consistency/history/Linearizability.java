@@ -1,6 +1,6 @@
 package dev.troupe.consistency.history;
 
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.history.Operation.Call;
 import dev.troupe.consistency.history.Operation.Outcome;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.troupe.consistency.history;
 
-import dev.troupe.cli.chaos.client.Write;
-import dev.troupe.cli.chaos.client.WriteHistory;
+import dev.troupe.client.chaos.load.Write;
+import dev.troupe.client.chaos.load.WriteHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

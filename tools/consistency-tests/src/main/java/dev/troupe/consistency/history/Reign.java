@@ -1,6 +1,6 @@
 package dev.troupe.consistency.history;
 
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

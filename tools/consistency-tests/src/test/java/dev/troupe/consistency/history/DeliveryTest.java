@@ -2,8 +2,8 @@ package dev.troupe.consistency.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.chaos.client.Violation;
-import dev.troupe.cli.chaos.client.Write;
+import dev.troupe.client.chaos.load.Violation;
+import dev.troupe.client.chaos.load.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

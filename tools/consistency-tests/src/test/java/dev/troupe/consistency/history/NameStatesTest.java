@@ -2,7 +2,7 @@ package dev.troupe.consistency.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.chaos.client.Write;
+import dev.troupe.client.chaos.load.Write;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

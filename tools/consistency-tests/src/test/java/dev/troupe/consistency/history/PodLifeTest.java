@@ -3,7 +3,7 @@ package dev.troupe.consistency.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.troupe.consistency.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.chaos.client.Violation;
+import dev.troupe.client.chaos.load.Violation;
 import dev.troupe.consistency.history.Operation.Call;
 import dev.troupe.consistency.history.Operation.Outcome;
 import java.util.List;

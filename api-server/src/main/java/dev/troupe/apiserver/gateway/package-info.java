@@ -1,8 +1,0 @@
-/**
- * The gateway for nodes without shards: authorizes workers and serves the data they need, in addition to the Kubernetes
- * API.
- */
-@NullMarked
-package dev.troupe.apiserver.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package dev.troupe.apiserver.worker;
+
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+
+/**
+ * Limits the text that waits for the event loops. Otherwise requests would wait behind the batches of a thousand workers, and
+ * the batches would live long enough to fill the old generation. A worker that does not read takes no room. For one thread.
+ */
+final class WriteWindow {
+    static final int BYTES = 128 * 1024;
+
+    /** A write takes a loop as long as this much text. */
+    private static final int BYTES_OF_A_WRITE = 2 * 1024;
+
+    private final SequencedSet<FeedSender> waiting = new LinkedHashSet<>();
+    private long used;
+
+    /** Whether the sender may write now. If not, it sends when all that came before it have. */
+    boolean hasRoom(FeedSender sender) {
+        if (used >= BYTES) {
+            waiting.add(sender);
+        }
+        return used < BYTES;
+    }
+
+    void take(int length) {
+        used += length + BYTES_OF_A_WRITE;
+    }
+
+    void release(int length) {
+        used -= length + BYTES_OF_A_WRITE;
+        while (used < BYTES && !waiting.isEmpty()) {
+            waiting.removeFirst().send();
+        }
+    }
+}

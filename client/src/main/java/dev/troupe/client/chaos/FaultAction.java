@@ -1,0 +1,83 @@
+package dev.troupe.client.chaos;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What a plan can do, with the fields of a fault that each action has. */
+public enum FaultAction {
+    /** Deletes pods, which their controllers replace. */
+    DELETE_PODS("delete-pods", null, Field.NAMESPACE, Field.SELECTOR, Field.COUNT),
+    /** Kills the containers of pods with SIGKILL; the node restarts them. */
+    KILL_CONTAINERS("kill-containers", null, Field.NAMESPACE, Field.SELECTOR, Field.COUNT),
+    /** A power failure of a node. */
+    KILL_NODE("kill-node", Damage.Kind.POWER_CUT, Field.NODE, Field.FOR),
+    /** Kills a node's JVM only. */
+    CRASH_NODE("crash-node", Damage.Kind.CRASH, Field.NODE, Field.FOR),
+    /** Suspends a node's JVM. */
+    PAUSE_NODE("pause-node", Damage.Kind.PAUSE, Field.NODE, Field.FOR),
+    /** Disconnects a node from the network. */
+    PARTITION_NODE("partition-node", Damage.Kind.CABLE, Field.NODE, Field.FOR),
+    /** Cuts the links between a node and others, in both directions. */
+    CUT_LINKS("cut-links", Damage.Kind.PACKET_LOSS, Field.NODE, Field.FROM, Field.FOR),
+    /** Delays all packets that a node sends. */
+    DELAY_NODE("delay-node", Damage.Kind.DELAY, Field.NODE, Field.DELAY, Field.FOR),
+    /** Stops the database that the nodes share. */
+    STOP_DATABASE("stop-database", Damage.Kind.DATABASE_STOP, Field.FOR),
+    /** Kills the database that the nodes share with SIGKILL. */
+    KILL_DATABASE("kill-database", Damage.Kind.DATABASE_CRASH, Field.FOR),
+    /** Fills the file system with the cluster's data. */
+    FILL_DISK("fill-disk", Damage.Kind.FULL_DISK, Field.FOR);
+
+    /** The names of fields in a plan. */
+    static final class Field {
+        static final String ACTION = "action";
+        static final String AT = "at";
+        static final String FOR = "for";
+        static final String NAMESPACE = "namespace";
+        static final String SELECTOR = "selector";
+        static final String COUNT = "count";
+        static final String NODE = "node";
+        static final String FROM = "from";
+        static final String DELAY = "delay";
+
+        private Field() {}
+    }
+
+    private final String text;
+    private final Optional<Damage.Kind> damage;
+    private final Set<String> fields;
+
+    FaultAction(String text, Damage.@Nullable Kind damage, String... fields) {
+        this.text = text;
+        this.damage = Optional.ofNullable(damage);
+        this.fields = Set.of(fields);
+    }
+
+    /** Its name in a plan. */
+    public String text() {
+        return text;
+    }
+
+    /** What it does to a host; empty for actions on pods. */
+    Optional<Damage.Kind> damage() {
+        return damage;
+    }
+
+    boolean has(String field) {
+        return fields.contains(field);
+    }
+
+    static Optional<FaultAction> parse(String text) {
+        return Arrays.stream(values())
+                .filter(action -> action.text.equals(text))
+                .findFirst();
+    }
+
+    /** All names. */
+    public static List<String> names() {
+        return Arrays.stream(values()).map(FaultAction::text).toList();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.troupe.client.chaos;
+
+import java.util.Locale;
+
+/** The phases of a ChaosRun. */
+public enum RunPhase {
+    /** It waits for its turn. */
+    PENDING,
+    RUNNING,
+    SUCCEEDED,
+    /** Something does not work again, a write was lost, or a fault could not begin. */
+    FAILED,
+    /** It was ended early, and everything works again. */
+    STOPPED,
+    /** The plan does not fit the cluster, and nothing was broken. */
+    REFUSED;
+
+    /** As in the API. */
+    public String text() {
+        return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
+    }
+
+    public static RunPhase of(RunReport report) {
+        if (!report.isGood()) {
+            return FAILED;
+        }
+        return report.isStopped() ? STOPPED : SUCCEEDED;
+    }
+}

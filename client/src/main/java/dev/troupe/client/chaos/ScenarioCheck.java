@@ -1,0 +1,118 @@
+package dev.troupe.client.chaos;
+
+import dev.troupe.client.access.ClusterDirectory;
+
+import dev.troupe.client.chaos.ScheduledFault.PodTarget;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds what is wrong with a plan before anything is broken. */
+final class ScenarioCheck {
+    private final ChaosScenario plan;
+    private final ClusterFacts cluster;
+    private final DamageLimits limits;
+    private final List<String> problems = new ArrayList<>();
+
+    private ScenarioCheck(ChaosScenario plan, ClusterFacts cluster, boolean isForced) {
+        this.plan = plan;
+        this.cluster = cluster;
+        this.limits = new DamageLimits(plan.nodes(), plan.pods(), cluster.controlNodes(), isForced);
+    }
+
+    /** All problems, each with the place in the plan; empty if the plan can run. */
+    static List<String> problems(ChaosScenario plan, ClusterFacts cluster, boolean isForced) {
+        ScenarioCheck check = new ScenarioCheck(plan, cluster, isForced);
+        if (!cluster.down().isEmpty() && !isForced) {
+            check.problems.add("not Ready: " + String.join(", ", cluster.down())
+                    + "; the plan would begin in a cluster that does not work; " + DamageLimits.FORCE);
+        }
+        check.problems.addAll(cluster.wrongSelectors());
+        plan.faults().forEach(check::check);
+        return List.copyOf(check.problems);
+    }
+
+    private void check(ScheduledFault fault) {
+        int before = problems.size();
+        fault.pods().ifPresent(target -> checkPods(fault, target));
+        checkHosts(fault);
+        if (problems.size() == before) {
+            checkDamage(fault);
+        }
+    }
+
+    private void add(ScheduledFault fault, String problem) {
+        problems.add(fault.place() + ": " + problem);
+    }
+
+    private void checkPods(ScheduledFault fault, PodTarget target) {
+        int found = cluster.pods().getOrDefault(target, target.count());
+        if (!cluster.namespaces().contains(target.namespace())) {
+            add(fault, "there is no namespace " + target.namespace());
+        } else if (found < target.count()) {
+            add(
+                    fault,
+                    "only " + found + " pods in " + target.namespace()
+                            + (target.selector().isEmpty() ? "" : " with " + target.selector())
+                            + " are Ready and have a controller that replaces them, not " + target.count());
+        }
+        if (fault.action() == FaultAction.KILL_CONTAINERS && !cluster.hasContainers()) {
+            add(fault, "this cluster simulates its containers");
+        }
+    }
+
+    private void checkHosts(ScheduledFault fault) {
+        if (!fault.node().isEmpty() && !cluster.nodes().contains(fault.node())) {
+            add(fault, "there is no node " + fault.node() + "; there are " + String.join(", ", cluster.nodes()));
+        }
+        Set<String> others = new HashSet<>(cluster.nodes());
+        if (cluster.hasDatabaseHost()) {
+            others.add(ClusterDirectory.DATABASE_HOST);
+        }
+        others.remove(fault.node());
+        fault.from().stream()
+                .filter(other -> !others.contains(other))
+                .forEach(other -> add(fault, "there is no link between " + fault.node() + " and " + other));
+        if (fault.action() == FaultAction.DELAY_NODE && !cluster.canDelay()) {
+            add(fault, "this machine's kernel cannot delay packets (sch_netem is missing)");
+        }
+        boolean isOnDatabase =
+                fault.action() == FaultAction.STOP_DATABASE || fault.action() == FaultAction.KILL_DATABASE;
+        if (isOnDatabase && !cluster.hasDatabaseHost() && cluster.nodes().size() == 1) {
+            add(fault, "this cluster has no database on a host of its own");
+        } else if (isOnDatabase && !limits.isForced()) {
+            add(fault, "without the database nobody can write; " + DamageLimits.FORCE);
+        }
+        if (fault.action() == FaultAction.FILL_DISK) {
+            checkDisk(fault);
+        }
+    }
+
+    private void checkDisk(ScheduledFault fault) {
+        cluster.diskSharedWith()
+                .ifPresent(folder -> add(
+                        fault,
+                        "this machine itself needs the file system with the cluster's data, which also contains "
+                                + folder + "; create the cluster in a file system of its own"));
+        if (!limits.isForced()) {
+            add(fault, "without space nobody can write; " + DamageLimits.FORCE);
+        }
+    }
+
+    /** With all that begins before it and is not repaired yet. Of several at the same time, the last is too much. */
+    private void checkDamage(ScheduledFault fault) {
+        int index = plan.faults().indexOf(fault);
+        List<ScheduledFault> together = plan.faults().stream()
+                .filter(other -> other.isThereWhen(fault))
+                .filter(other -> !other.at().equals(fault.at()) || plan.faults().indexOf(other) <= index)
+                .toList();
+        for (ScheduledFault other : together) {
+            boolean isSame = !fault.node().isEmpty() && fault.node().equals(other.node());
+            if (isSame && other != fault) {
+                add(fault, fault.node() + " is still broken by " + other.place());
+            }
+        }
+        limits.exceeded(together, Set.of()).ifPresent(why -> add(fault, why));
+    }
+}

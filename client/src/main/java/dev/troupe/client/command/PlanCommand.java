@@ -1,0 +1,121 @@
+package dev.troupe.client.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.client.access.ClusterSearch;
+import dev.troupe.client.simulation.PlanClient;
+import dev.troupe.client.simulation.PlanInput;
+import dev.troupe.client.simulation.PlanText;
+import dev.troupe.protocol.simulation.FindingType;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code troupe plan}. */
+@Command(
+        name = "plan",
+        description =
+                "Makes a change in a simulated copy of the cluster, and tells what would follow: pods that restart or"
+                        + " find no node, refusals, blocked drains, Services without endpoints.",
+        footer = {
+            "",
+            "The exit code is 0 without problems, 3 with problems, and 1 if no plan could be made. The plan assumes that"
+                    + " containers start and become ready, and runs no operators."
+        })
+public final class PlanCommand implements Callable<Integer> {
+    /** Not 2, which stands for wrong options. */
+    private static final int PROBLEMS = 3;
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(
+            names = {"-f", "--filename"},
+            paramLabel = "FILE",
+            description = "Applies the objects of a file, a folder or a URL; - is the standard input.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = {"-R", "--recursive"},
+            description = "Also reads the folders in a folder.")
+    private boolean recursive;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "For objects that name none (default: that of the kubeconfig's context).")
+    private String namespace = "";
+
+    @Option(
+            names = "--field-manager",
+            paramLabel = "NAME",
+            description = "Who has applied the objects so far; fields of theirs that the files lack are removed"
+                    + " (default: kubectl and Helm).")
+    private String fieldManager = "";
+
+    @Option(names = "--drain", paramLabel = "NODE", split = ",", description = "Drains a node, as kubectl drain does.")
+    private List<String> drain = new ArrayList<>();
+
+    @Option(names = "--lose", paramLabel = "NODE", split = ",", description = "Lets a node fail and not return.")
+    private List<String> lose = new ArrayList<>();
+
+    @Option(names = "--strict", description = "Warnings count as problems for the exit code.")
+    private boolean strict;
+
+    @Option(
+            names = "--allow",
+            paramLabel = "TYPE",
+            split = ",",
+            description = "Findings of these types do not count for the exit code: no-endpoints,cannot-start.")
+    private List<String> allowed = new ArrayList<>();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "json.")
+    private String format = "";
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        checkOptions();
+        ObjectNode request = Json.object().put("fieldManager", fieldManager);
+        request.putArray("objects").addAll(PlanInput.read(files, recursive, System.in));
+        drain.forEach(request.putArray("drain")::add);
+        lose.forEach(request.putArray("lose")::add);
+        ClusterSearch.Found found = cluster.search(new LayoutOptions().layout()).find();
+        request.put("namespace", namespace.isEmpty() ? found.context().namespace() : namespace);
+        JsonNode report = PlanClient.plan(found.credentials(), request);
+        if (format.isEmpty()) {
+            PlanText.of(report).forEach(System.out::println);
+        } else {
+            System.out.println(report);
+        }
+        boolean fails = Stream.concat(
+                        report.path("problems").valueStream(),
+                        strict ? report.path("warnings").valueStream() : Stream.empty())
+                .anyMatch(finding -> !allowed.contains(Json.text(finding, "type")));
+        return fails ? PROBLEMS : 0;
+    }
+
+    private void checkOptions() {
+        if (files.isEmpty() && drain.isEmpty() && lose.isEmpty()) {
+            throw new IllegalArgumentException("name a change: -f FILE, --drain NODE or --lose NODE");
+        }
+        if (!format.isEmpty() && !format.equals("json")) {
+            throw new IllegalArgumentException("-o " + format + ": a plan is printed as text or json");
+        }
+        List<String> types =
+                Stream.of(FindingType.values()).map(FindingType::id).toList();
+        for (String type : allowed) {
+            if (!types.contains(type)) {
+                throw new IllegalArgumentException("--allow " + type + ": the types are " + String.join(", ", types));
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.troupe.client.command;
+
+import dev.troupe.api.GoDuration;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.upgrade.ClosedIngresses;
+import dev.troupe.client.upgrade.PackageFile;
+import dev.troupe.client.upgrade.RemoteNodes;
+import dev.troupe.client.upgrade.RollingUpgrade;
+import dev.troupe.client.upgrade.UpgradeProgress;
+import dev.troupe.host.terminal.TerminalStream;
+import dev.troupe.protocol.node.UpgradeOrder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe upgrade apply}, and {@code troupe upgrade rollback}. */
+@Command(
+        name = "apply",
+        description = {
+            "Installs a package on one node after the other, while pods keep running.",
+            "Waits for a healthy cluster before each node, and stops at the first failure. A node that does not become"
+                    + " ready goes back by itself. You can interrupt the command and repeat it."
+        })
+final class UpgradeApplyCommand implements Callable<Integer> {
+    @Mixin
+    private Common common = new Common();
+
+    @Option(names = "--containerd", description = "Also updates containerd, from each machine's package sources.")
+    private boolean containerd;
+
+    @Option(names = "--sha256", paramLabel = "DIGEST", description = "Refuses a package with another digest.")
+    private String expected = "";
+
+    @Override
+    public Integer call() throws IOException {
+        PackageFile file = PackageFile.read(common.file);
+        if (!expected.isEmpty() && !expected.equalsIgnoreCase(file.sha256())) {
+            throw new IOException(file.path() + " has the digest " + file.sha256() + ", not " + expected);
+        }
+        return common.run(file, false, containerd);
+    }
+
+    /** {@code troupe upgrade rollback}. */
+    @Command(
+            name = "rollback",
+            description =
+                    "Takes the nodes that have this package back to their program before it, one after the other.")
+    static final class Rollback implements Callable<Integer> {
+        @Mixin
+        private Common common = new Common();
+
+        @Override
+        public Integer call() throws IOException {
+            return common.run(PackageFile.read(common.file), true, false);
+        }
+    }
+
+    private static final class Common {
+        @Mixin
+        private ClusterOptions selected = new ClusterOptions();
+
+        @Parameters(paramLabel = "PACKAGE", description = "The new version: a .deb, .rpm or .tar.gz file.")
+        private Path file = Path.of("");
+
+        @Option(names = "--node", paramLabel = "NAME", split = ",", description = "Only these nodes (default: all).")
+        private List<String> nodes = new ArrayList<>();
+
+        @Option(
+                names = "--timeout",
+                paramLabel = "DURATION",
+                description = "How long a node may take to become ready (default: 10m).")
+        private String timeout = "10m";
+
+        int run(PackageFile source, boolean rollback, boolean containerd) throws IOException {
+            UpgradeOrder order = new UpgradeOrder(
+                    source.sha256(),
+                    rollback,
+                    containerd,
+                    GoDuration.parse(timeout).toSeconds());
+            // On a node, the upgrade replaces this command's jars. A search that fails opens all of them now.
+            ClassLoader.getSystemResource("no such resource");
+            UpgradeProgress progress = new UpgradeProgress(
+                    TerminalStream.messages(System.out),
+                    InstantSource.system(),
+                    pause -> LockSupport.parkNanos(pause.toNanos()));
+            Credentials credentials = selected.credentialsOfMachines();
+            if (!rollback) {
+                ClosedIngresses.lines(credentials).forEach(TerminalStream.messages(System.out));
+            }
+            try (RemoteNodes cluster = new RemoteNodes(credentials)) {
+                new RollingUpgrade(cluster, source, order, progress).run(nodes);
+            }
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.troupe.client.command;
+
+import dev.troupe.client.access.OrphanedVolumes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe volume}. */
+@Command(
+        name = "volume",
+        description = "Lists and removes the content of local volumes that have no PersistentVolume.",
+        mixinStandardHelpOptions = true,
+        subcommands = {VolumeCommand.Orphans.class, VolumeCommand.Remove.class})
+public final class VolumeCommand implements Callable<Integer> {
+    private static final int USAGE = 2;
+
+    @Override
+    public Integer call() {
+        System.err.println("troupe volume orphans\ntroupe volume remove NAME…");
+        return USAGE;
+    }
+
+    private static OrphanedVolumes of(ClusterOptions cluster) throws IOException {
+        return new OrphanedVolumes(cluster.credentials());
+    }
+
+    /** {@code troupe volume orphans}. */
+    @Command(
+            name = "orphans",
+            description = "Lists the volumes of all nodes whose content has no PersistentVolume, for example after a"
+                    + " restore. Nodes report them every 30 s.",
+            mixinStandardHelpOptions = true)
+    static final class Orphans implements Callable<Integer> {
+        private static final String FORMAT = "%-40s  %-15s  %-8s  %s%n";
+
+        @Mixin
+        private ClusterOptions cluster = new ClusterOptions();
+
+        @Override
+        public Integer call() throws IOException {
+            try (OrphanedVolumes volumes = of(cluster)) {
+                List<OrphanedVolumes.OnNode> orphans = volumes.list();
+                if (orphans.isEmpty()) {
+                    System.err.println("No node reports an orphaned volume.");
+                } else {
+                    System.out.printf(FORMAT, "NAME", "NODE", "STATUS", "PATH");
+                }
+                for (OrphanedVolumes.OnNode orphan : orphans) {
+                    String status = orphan.isRemoving() ? "Removing" : "Kept";
+                    System.out.printf(
+                            FORMAT,
+                            orphan.volume().name(),
+                            orphan.node(),
+                            status,
+                            orphan.volume().path());
+                }
+            }
+            return 0;
+        }
+    }
+
+    /** {@code troupe volume remove}. */
+    @Command(
+            name = "remove",
+            description = "Permanently deletes the content of orphaned volumes. No backup contains it.",
+            mixinStandardHelpOptions = true)
+    static final class Remove implements Callable<Integer> {
+        @Mixin
+        private ClusterOptions cluster = new ClusterOptions();
+
+        @Parameters(paramLabel = "NAME", arity = "1..*", description = "As troupe volume orphans shows it.")
+        private List<String> names = List.of();
+
+        @Override
+        public Integer call() throws IOException {
+            try (OrphanedVolumes volumes = of(cluster)) {
+                List<OrphanedVolumes.OnNode> orphans = new ArrayList<>();
+                for (String name : names) {
+                    orphans.addAll(volumes.named(name));
+                }
+                for (OrphanedVolumes.OnNode orphan : orphans) {
+                    volumes.remove(orphan);
+                    System.out.printf(
+                            "node %s deletes %s within 30 s, or when it is back%n",
+                            orphan.node(), orphan.volume().path());
+                }
+            }
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.troupe.client.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The answer of {@code /troupe/why} as lines for people. */
+public final class WhyText {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter DAY_AND_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+
+    /** Logs and messages come from others, and must not control the terminal. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
+
+    private final ZonedDateTime now;
+    private final List<String> lines = new ArrayList<>();
+
+    private WhyText(ZonedDateTime now) {
+        this.now = now;
+    }
+
+    /** @param now times are shown in its zone, and those of its day without a date */
+    public static List<String> of(JsonNode response, ZonedDateTime now) {
+        WhyText text = new WhyText(now);
+        response.path("answers").forEach(text::answer);
+        JsonNode predecessor = response.path("predecessor");
+        if (predecessor.isObject()) {
+            text.paragraph("An earlier " + Json.text(response, "kind") + " of this name was deleted at "
+                    + text.time(predecessor) + "; --at "
+                    + predecessor.path("revision").asLong() + " explains that one.");
+        }
+        for (JsonNode tail : response.path("logs")) {
+            text.paragraph("The last lines of container " + Json.text(tail, "container") + ':');
+            tail.path("lines").forEach(line -> text.add("  | " + line.asText()));
+        }
+        if (response.has("logsNote")) {
+            text.paragraph(Json.text(response, "logsNote"));
+        }
+        return text.lines;
+    }
+
+    private void answer(JsonNode answer) {
+        paragraph(Json.text(answer, "headline") + ':');
+        List<JsonNode> steps = answer.path("steps").valueStream().toList();
+        List<JsonNode> rows = steps.stream().filter(step -> step.has("at")).toList();
+        for (int i = 0; i < rows.size(); i++) {
+            add("  " + time(rows.get(i)) + "  " + (i == 0 ? "" : "because ") + Json.text(rows.get(i), "text"));
+        }
+        steps.stream().filter(step -> !step.has("at")).forEach(step -> add("  " + Json.text(step, "text")));
+        if (answer.has("note")) {
+            add("  " + Json.text(answer, "note"));
+        }
+    }
+
+    private String time(JsonNode row) {
+        ZonedDateTime at = Instant.parse(Json.text(row, "at")).atZone(now.getZone());
+        return (at.toLocalDate().equals(now.toLocalDate()) ? TIME : DAY_AND_TIME).format(at);
+    }
+
+    private void paragraph(String first) {
+        if (!lines.isEmpty()) {
+            lines.add("");
+        }
+        add(first);
+    }
+
+    private void add(String line) {
+        lines.add(CONTROL.matcher(line).replaceAll(" "));
+    }
+}

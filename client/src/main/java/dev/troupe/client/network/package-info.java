@@ -1,0 +1,5 @@
+/** {@code troupe network}. */
+@NullMarked
+package dev.troupe.client.network;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package dev.troupe.client.upgrade;
+
+import dev.troupe.api.codec.TextFile;
+import dev.troupe.host.file.FileDigest;
+import dev.troupe.protocol.node.PackageFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A package of Troupe on this machine.
+ *
+ * @param sha256 its digest, by which nodes know it
+ */
+public record PackageFile(Path path, PackageFormat format, String sha256) {
+    public static PackageFile read(Path path) throws IOException {
+        TextFile.requireContent(path);
+        if (!Files.isRegularFile(path)) {
+            throw new IOException("there is no file " + path);
+        }
+        for (PackageFormat format : PackageFormat.values()) {
+            if (path.toString().endsWith(format.suffix())) {
+                return new PackageFile(path, format, FileDigest.sha256(path));
+            }
+        }
+        throw new IOException(path + " is no package: its name must end with .deb, .rpm or .tar.gz");
+    }
+}

@@ -1,0 +1,264 @@
+package dev.troupe.client.upgrade;
+
+import dev.troupe.api.Failures;
+import dev.troupe.client.upgrade.UpgradeNodes.Node;
+import dev.troupe.client.upgrade.UpgradeNodes.Refusal;
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.PackageFormat;
+import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeStatus;
+import dev.troupe.protocol.node.UpgradeStatus.Job;
+import dev.troupe.protocol.node.UpgradeStatus.Phase;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Takes one node after the other to a package, or back from it. All state is on the nodes: a node finishes its job
+ * without this command, and the next run continues where the cluster is.
+ */
+public final class RollingUpgrade {
+    /** For a cluster that should be healthy now. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final UpgradeNodes cluster;
+    private final PackageFile file;
+    private final UpgradeOrder order;
+    private final UpgradeProgress progress;
+    private final UpgradeHealth health;
+    private final Duration patience;
+    private final Duration longestRestart;
+
+    /** The nodes that have reached the goal, in this run or before. */
+    private final List<String> done = new ArrayList<>();
+
+    public RollingUpgrade(UpgradeNodes cluster, PackageFile file, UpgradeOrder order, UpgradeProgress progress) {
+        this.cluster = cluster;
+        this.file = file;
+        this.order = order;
+        this.progress = progress;
+        this.health = new UpgradeHealth(cluster);
+        Duration timeout = Duration.ofSeconds(order.timeoutSeconds());
+        this.patience = Collections.min(List.of(PATIENCE, timeout));
+        this.longestRestart = timeout.multipliedBy(2).plus(PATIENCE); // there and back
+    }
+
+    /**
+     * Returns when all nodes have reached the goal.
+     *
+     * @param names of the nodes; empty for all
+     * @throws IOException at the first failure, with its cause and the state of the cluster
+     */
+    public void run(List<String> names) throws IOException {
+        List<Node> nodes = inOrder(names);
+        for (Node node : nodes) {
+            survey(node.name());
+        }
+        progress.say((order.rollback() ? "leaving " : "installing ") + file.path() + " (sha256 " + file.sha256()
+                + ") on " + String.join(", ", nodes.stream().map(Node::name).toList()));
+        for (Node node : nodes) {
+            try {
+                take(node, node.name() + " (" + (done.size() + 1) + " of " + nodes.size() + "): ");
+            } catch (IOException e) {
+                throw new IOException("stopped at " + node.name() + ": " + Failures.text(e) + '\n' + advice());
+            }
+        }
+        progress.say(
+                order.rollback()
+                        ? "none of these nodes has the package any more"
+                        : "these nodes have the package. To go back: troupe upgrade rollback " + file.path());
+    }
+
+    /** Control nodes come first, because they migrate the database; their leader last, so that it changes only once. */
+    private List<Node> inOrder(List<String> names) throws IOException {
+        List<Node> all = progress.await(patience, cluster::nodes);
+        for (String name : names) {
+            if (all.stream().noneMatch(node -> node.name().equals(name))) {
+                throw new IOException("there is no node " + name);
+            }
+        }
+        String leader = progress.await(patience, cluster::journal)
+                .flatMap(JournalMembers::leader)
+                .orElse("");
+        return all.stream()
+                .filter(node -> names.isEmpty() || names.contains(node.name()))
+                .sorted(Comparator.comparing((Node node) -> node.isControl() == order.rollback())
+                        .thenComparing(node -> node.name().equals(leader))
+                        .thenComparing(Node::name))
+                .toList();
+    }
+
+    /** Finds what would stop the upgrade half-way, before it changes anything. */
+    private void survey(String node) throws IOException {
+        try {
+            UpgradeStatus status = progress.await(patience, () -> status(node));
+            if (isThere(status) || status.busy()) {
+                return;
+            }
+            PackageFormat format = status.format();
+            if (format == null || !status.obstacle().isEmpty()) {
+                throw new IOException(node + " cannot take a package: " + status.obstacle());
+            }
+            if (format != file.format()) {
+                throw new IOException(node + " is installed from " + format.description() + ", and " + file.path()
+                        + " is " + file.format().description());
+            }
+        } catch (IOException e) {
+            throw new IOException(Failures.text(e) + ".\nNothing was changed. With --node you can leave nodes out.");
+        }
+    }
+
+    private UpgradeStatus status(String node) throws IOException {
+        try {
+            return cluster.status(node);
+        } catch (Refusal e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(node + " does not answer: " + Failures.text(e));
+        }
+    }
+
+    private boolean isThere(UpgradeStatus status) {
+        boolean hasPackage = status.installed().equals(order.sha256());
+        return order.rollback() ? !hasPackage : hasPackage && !order.containerd();
+    }
+
+    private void take(Node node, String label) throws IOException {
+        UpgradeStatus status = progress.await(longestRestart, () -> idleOrOurs(node.name()));
+        if (!status.busy() && isThere(status)) {
+            progress.say(label + (order.rollback() ? "does not have this package" : "has this package already"));
+        } else {
+            if (!status.busy()) {
+                awaitWell(node);
+                progress.say(label + (order.rollback() ? "going back" : "sending the package"));
+                status = cluster.begin(node.name(), order, file.path());
+            }
+            follow(node, Objects.requireNonNull(status.job()), label);
+        }
+        done.add(node.name());
+        awaitWell(node);
+    }
+
+    private UpgradeStatus idleOrOurs(String node) throws IOException {
+        UpgradeStatus status = status(node);
+        Job job = status.job();
+        if (job != null && status.busy() && !job.order().isSameWork(order)) {
+            if (job.phase() == Phase.PREPARED) {
+                cluster.cancel(node, job.id()); // its command was probably interrupted
+            }
+            throw new IOException(node + " has another upgrade in progress");
+        }
+        return status;
+    }
+
+    /** A rollback may be the cure for an unhealthy cluster, so it does not ask. */
+    private void awaitWell(Node node) throws IOException {
+        if (!order.rollback()) {
+            progress.await(patience, () -> {
+                requireWell(node);
+                return true;
+            });
+        }
+    }
+
+    private void requireWell(Node node) throws IOException {
+        List<String> names = new ArrayList<>(done);
+        names.add(node.name());
+        health.requireWell(names);
+    }
+
+    private void follow(Node node, Job begun, String label) throws IOException {
+        Job job = begun;
+        String said = "";
+        boolean hasProceeded = false;
+        while (!job.phase().isFinal()) {
+            if (job.phase() == Phase.PREPARED && !hasProceeded) {
+                proceed(node, job);
+                hasProceeded = true;
+            }
+            String activity = activity(job.phase());
+            if (!activity.equals(said)) {
+                progress.say(label + activity);
+                said = activity;
+            }
+            progress.pause(label + activity);
+            try {
+                job = current(node.name(), begun);
+            } catch (UpgradeNodes.TooOld e) {
+                progress.say(label + "runs a version that does not report on upgrades");
+                return;
+            }
+        }
+        switch (job.phase()) {
+            case DONE -> progress.say(label + "ready");
+            case REFUSED -> throw new IOException(job.message() + "\nThe node was not changed.");
+            case RETURNED ->
+                throw new IOException(job.message() + "\nThe node has gone back to its program before, and is ready.");
+            default -> throw new IOException(job.message() + '\n' + seeLog(node.name()));
+        }
+    }
+
+    private static String activity(Phase phase) {
+        return switch (phase) {
+            case CHECKING -> "checking the package, and saving the present program";
+            case PREPARED, INSTALLING -> "installing and restarting";
+            case STARTING, FINISHING, DONE -> "started";
+            case RETURNING, RETURNED, REFUSED, STUCK -> "has failed, and goes back";
+        };
+    }
+
+    private Job current(String node, Job begun) throws IOException {
+        Job job;
+        try {
+            job = progress.await(longestRestart, () -> status(node)).job();
+        } catch (Refusal e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(Failures.text(e) + '\n' + seeLog(node));
+        }
+        if (job == null || !job.id().equals(begun.id())) {
+            throw new IOException("another command has begun an upgrade of this node");
+        }
+        return job;
+    }
+
+    /** The preparation takes its time, so the cluster is checked right before the restart. */
+    private void proceed(Node node, Job job) throws IOException {
+        try {
+            progress.await(patience, () -> {
+                if (!order.rollback()) {
+                    requireWell(node);
+                }
+                if (node.isControl()) {
+                    health.requireSpare(node.name());
+                }
+                return true;
+            });
+        } catch (IOException unwell) {
+            try {
+                cluster.cancel(node.name(), job.id());
+            } catch (IOException e) {
+                progress.say("cannot tell " + node.name() + " to stop waiting: " + Failures.text(e));
+            }
+            throw new IOException(Failures.text(unwell) + ".\nThe node was not changed.");
+        }
+        cluster.proceed(node.name(), job.id());
+    }
+
+    private static String seeLog(String node) {
+        return "On " + node + ", journalctl -u troupe-upgrade -u troupe says more.";
+    }
+
+    private String advice() {
+        String again = "Repeat the command to continue.";
+        if (order.rollback() || done.isEmpty()) {
+            return "Later nodes were not changed. " + again;
+        }
+        return "These nodes have the package: " + String.join(", ", done) + ". " + again
+                + " To go back: troupe upgrade rollback " + file.path();
+    }
+}

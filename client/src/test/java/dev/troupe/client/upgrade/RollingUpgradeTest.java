@@ -1,0 +1,165 @@
+package dev.troupe.client.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.PackageFormat;
+import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeStatus;
+import dev.troupe.protocol.node.UpgradeStatus.Job;
+import dev.troupe.protocol.node.UpgradeStatus.Phase;
+import dev.troupe.testkit.ManualClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Three control nodes, of which c1 leads, and the worker a. */
+class RollingUpgradeTest {
+    private static final String DIGEST = "a".repeat(64);
+    private static final UpgradeOrder ORDER = new UpgradeOrder(DIGEST, false, false, 60);
+
+    private final Cluster cluster = new Cluster();
+
+    private void run(boolean rollback, String... nodes) throws IOException {
+        ManualClock clock = new ManualClock();
+        new RollingUpgrade(
+                        cluster,
+                        new PackageFile(Path.of("new.deb"), PackageFormat.DEB, DIGEST),
+                        new UpgradeOrder(DIGEST, rollback, false, 60),
+                        new UpgradeProgress(_ -> {}, clock, clock::advance))
+                .run(List.of(nodes));
+    }
+
+    @Test
+    void controlNodesComeFirstAndGoBackLast() throws IOException {
+        run(false);
+        run(true);
+        assertThat(cluster.restarts).containsExactly("c2", "c3", "c1", "a", "a", "c2", "c3", "c1");
+        assertThat(cluster.upgraded).isEmpty();
+    }
+
+    @Test
+    void stopsAtTheFirstFailureAndContinuesThere() throws IOException {
+        cluster.failing = "c3";
+        assertThatThrownBy(() -> run(false))
+                .hasMessageContainingAll("stopped at c3: the cause", "gone back", "have the package: c2.");
+        cluster.failing = "";
+        run(false);
+        assertThat(cluster.restarts).containsExactly("c2", "c3", "c3", "c1", "a");
+    }
+
+    @Test
+    void continuesTheJobOfAnInterruptedCommand() throws IOException {
+        cluster.jobs.put("c2", new Job("first", ORDER, Phase.PREPARED, ""));
+        run(false, "c2");
+        assertThat(cluster.jobs).containsExactly(Map.entry("c2", new Job("first", ORDER, Phase.DONE, "the cause")));
+    }
+
+    @Test
+    void aReleasedNodeIsFoundBeforeAnythingChanges() {
+        cluster.released = "a";
+        assertThatThrownBy(() -> run(false))
+                .hasMessageContainingAll("a runs a version", "by hand", "Nothing was changed");
+        assertThat(cluster.jobs).isEmpty();
+    }
+
+    @Test
+    void theMajorityIsKept() {
+        cluster.tolerated = 0;
+        assertThatThrownBy(() -> run(false)).hasMessageContaining("without c2 the journal has no majority");
+        assertThat(cluster.status("c2", false).busy()).isFalse();
+
+        cluster.tolerated = 1;
+        cluster.jobs.put("c3", new Job("other", ORDER, Phase.INSTALLING, ""));
+        assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("c3 is being upgraded too");
+        assertThat(cluster.restarts).isEmpty();
+    }
+
+    private static final class Cluster implements UpgradeNodes {
+        final Map<String, Job> jobs = new HashMap<>();
+        final Set<String> upgraded = new HashSet<>();
+        final List<String> restarts = new ArrayList<>();
+        String failing = "";
+        String released = "";
+        int tolerated = 1;
+        private int silentAnswers;
+
+        /** Nothing answers for a while after a restart. */
+        private void answer() throws IOException {
+            if (silentAnswers > 0) {
+                silentAnswers--;
+                throw new IOException("nothing answers");
+            }
+        }
+
+        @Override
+        public List<Node> nodes() throws IOException {
+            answer();
+            return List.of("a", "c1", "c2", "c3").stream()
+                    .map(name -> new Node(name, name.startsWith("c"), true))
+                    .toList();
+        }
+
+        @Override
+        public Optional<JournalMembers> journal() {
+            return Optional.of(new JournalMembers(
+                    1,
+                    tolerated,
+                    List.of(
+                            new JournalMembers.Member("c1", "", JournalMembers.LEADER, true, 0L),
+                            new JournalMembers.Member("c2", "", JournalMembers.FOLLOWER, true, 0L),
+                            new JournalMembers.Member("c3", "", JournalMembers.FOLLOWER, tolerated > 0, 0L))));
+        }
+
+        @Override
+        public List<String> failingParts(String node) {
+            return List.of();
+        }
+
+        @Override
+        public UpgradeStatus status(String node) throws IOException {
+            answer();
+            if (node.equals(released)) {
+                throw new TooOld(node);
+            }
+            return status(node, upgraded.contains(node));
+        }
+
+        UpgradeStatus status(String node, boolean hasPackage) {
+            return new UpgradeStatus(PackageFormat.DEB, "", hasPackage ? DIGEST : "", hasPackage, jobs.get(node));
+        }
+
+        @Override
+        public UpgradeStatus begin(String node, UpgradeOrder order, Path file) throws IOException {
+            jobs.put(node, new Job("job", order, Phase.PREPARED, ""));
+            return status(node);
+        }
+
+        @Override
+        public void proceed(String node, String job) {
+            restarts.add(node);
+            silentAnswers = 20;
+            if (!node.equals(failing) && !upgraded.remove(node)) {
+                upgraded.add(node);
+            }
+            end(node, node.equals(failing) ? Phase.RETURNED : Phase.DONE);
+        }
+
+        @Override
+        public void cancel(String node, String job) {
+            end(node, Phase.REFUSED);
+        }
+
+        private void end(String node, Phase phase) {
+            jobs.computeIfPresent(node, (_, job) -> new Job(job.id(), job.order(), phase, "the cause"));
+        }
+    }
+}

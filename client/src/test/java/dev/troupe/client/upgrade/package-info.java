@@ -1,0 +1,5 @@
+/** Tests of {@code troupe upgrade}. */
+@NullMarked
+package dev.troupe.client.upgrade;
+
+import org.jspecify.annotations.NullMarked;

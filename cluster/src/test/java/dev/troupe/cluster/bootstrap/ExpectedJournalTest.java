@@ -1,0 +1,93 @@
+package dev.troupe.cluster.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.protocol.feed.JournalIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@SuppressWarnings("NullAway.Init") // JUnit sets the folder
+class ExpectedJournalTest {
+    private static final JournalIdentity OWN = new JournalIdentity("own", 0);
+
+    @TempDir
+    private Path folder;
+
+    private String tokens = "";
+
+    private ExpectedJournal start() throws IOException {
+        return ExpectedJournal.open(ConfigFactory.parseMap(Map.of(
+                        "troupe.machine.pki", folder.resolve("pki").toString(),
+                        "troupe.cluster.tls.directory", folder.resolve("pki").toString(),
+                        "troupe.joining.first-tokens", tokens,
+                        "troupe.node.state-directory", folder.resolve("pods").toString(),
+                        "troupe.persistence.embedded.directory",
+                                folder.resolve("database").toString()))
+                .withFallback(ConfigFactory.load()));
+    }
+
+    @Test
+    void aFirstStartCanBeRepeated() throws IOException {
+        start().require(Optional.empty());
+        Files.createDirectory(folder.resolve("pods"));
+        start().require(Optional.empty());
+    }
+
+    @Test
+    void aNodeThatHasHadAJournalStartsEmptyOnlyByOrder() throws IOException {
+        start().remember(OWN);
+        Path record = folder.resolve("pki/journal");
+
+        assertThatThrownBy(this::start)
+                .hasMessageContainingAll("has no database", "Mount the disk", "echo new > " + record);
+        assertThat(folder.resolve("database")).doesNotExist();
+
+        Files.writeString(record, "new\n");
+        start().require(Optional.empty());
+    }
+
+    @Test
+    void onlyARestorationReplacesTheJournal() throws IOException {
+        start().remember(OWN);
+        Files.createDirectories(folder.resolve("database/data"));
+        ExpectedJournal journal = start();
+
+        assertThatThrownBy(() -> journal.require(Optional.empty())).hasMessageContaining("its database is empty");
+        assertThatThrownBy(() -> journal.require(Optional.of(new JournalIdentity("other", 0))))
+                .hasMessageContaining("other instead of own");
+        journal.require(Optional.of(OWN));
+        journal.require(Optional.of(new JournalIdentity("other", 1)));
+    }
+
+    @Test
+    void aMemberWithoutItsDiskMayCopyTheJournal() throws IOException {
+        start().remember(OWN);
+        Files.writeString(folder.resolve("pki/journal-members"), "192.0.2.2:25521");
+        start().require(Optional.of(OWN));
+    }
+
+    @Test
+    void aLocalClusterOfAnEarlierVersionHasHadAJournal() throws IOException {
+        Files.createDirectory(folder.resolve("pods"));
+        assertThatThrownBy(this::start).hasMessageContaining("has no database");
+    }
+
+    @Test
+    void aMachineWithoutTheTokensOfInitHasHadAJournal() throws IOException {
+        tokens = folder.resolve("first-tokens.json").toString();
+        assertThatThrownBy(this::start).hasMessageContaining("has no database");
+
+        Files.createFile(Path.of(tokens));
+        start().require(Optional.empty());
+
+        ExpectedJournal.expectAny(folder.resolve("pki"));
+        assertThatThrownBy(this::start).hasMessageContaining("has no database");
+    }
+}

@@ -1,0 +1,59 @@
+package dev.troupe.protocol.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The state of one kind of backup, as a value in the ConfigMap {@link #KEY}.
+ *
+ * @param node the one that makes it
+ * @param last the time of the last success. Empty if there was none, and for changes unless they fail, since each report is a change
+ * @param error empty if the last attempt has succeeded
+ */
+public record BackupReport(String node, String place, String last, String error) {
+    public static final ResourceKey KEY = new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-backups");
+
+    /** The entry for the full backups in the place. */
+    public static final String FULL = "full";
+
+    /** The entry for the shipping of changes. */
+    public static final String CHANGES = "changes";
+
+    /** The entries for the backups on the nodes' own disks are this, a dot, and the node's name. */
+    public static final String LOCAL = "local";
+
+    /** The entries of the ConfigMap, without those that cannot be read. */
+    public static SortedMap<String, BackupReport> all(JsonNode configMap) {
+        SortedMap<String, BackupReport> reports = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> entry : configMap.path("data").properties()) {
+            try {
+                JsonNode report = Json.read(entry.getValue().asText());
+                reports.put(
+                        entry.getKey(),
+                        new BackupReport(
+                                Json.text(report, "node"),
+                                Json.text(report, "place"),
+                                Json.text(report, "last"),
+                                Json.text(report, "error")));
+            } catch (UncheckedIOException edited) {
+                // Its node writes it again.
+            }
+        }
+        return reports;
+    }
+
+    /** Whether they differ only in the numbers in their errors, such as the times in names of files. */
+    public boolean saysTheSame(BackupReport other) {
+        return withoutNumbers().equals(other.withoutNumbers());
+    }
+
+    private BackupReport withoutNumbers() {
+        return new BackupReport(node, place, last, error.replaceAll("\\d+", ""));
+    }
+}
