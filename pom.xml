@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.troupe</groupId>
   <artifactId>troupe</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Troupe</name>
   <description>A container orchestrator that speaks Kubernetes' API and is built, inside, from actors.</description>
@@ -36,6 +36,7 @@
     <module>node-actor</module>
     <module>api-server</module>
     <module>history</module>
+    <module>admission/admission-tests</module>
     <module>workload-actor</module>
     <module>scheduler-actor</module>
     <module>service-lb</module>
@@ -44,6 +45,7 @@
     <module>add-ons</module>
     <module>backup</module>
     <module>cluster</module>
+    <module>controller-manager</module>
     <module>simulation</module>
     <module>server</module>
     <module>client</module>
@@ -262,6 +264,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>version</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>controller-manager</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -134,12 +134,15 @@ one_at_a_time() {
   exec 9>&-
 }
 
+# Maven leaves the jars of earlier versions, which would end up in the program.
+remove_jars() { rm -rf "${target:?}/lib" "$target"/cli-*.jar "$root/client/target/lib"; }
+
 compile() {
   local module=$1 log=$target/troupe-build.log
   ! is_built "$module" || return 0 # another command has built it in the meantime
   command -v mvn >/dev/null || die "Troupe is not built yet, and Maven is not installed."
   say "building (once; takes a minute or two on a new machine)"
-  rm -rf "${target:?}/lib" "$target"/cli-*.jar "$root"/client/target/{lib,client-*.jar}
+  remove_jars
   maven -q package -Dmaven.test.skip=true -pl "cli,$module" -am >"$log" 2>&1 || {
     grep -E 'ERROR' "$log" | head -n 30 >&2
     die "the build failed; see $log"
@@ -226,6 +229,7 @@ run_tests() {
 # compile_tests [MAVEN-OPTIONS]: builds all modules with their tests, and writes their class paths.
 compile_tests() {
   say "compiling"
+  remove_jars
   maven -q -T 1C package dependency:build-classpath -DskipTests -Dmdep.outputFile=target/test-class-path "$@"
 }
 

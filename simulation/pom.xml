@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>simulation</artifactId>
   <name>simulation</name>
@@ -13,23 +13,17 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>api-server</artifactId>
+      <artifactId>controller-manager</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>cluster</artifactId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>scheduler-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>storage-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>workload-actor</artifactId>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -71,7 +71,7 @@ final class ApiHandler {
     private final RemoteGroups remoteGroups;
     private final HistoryApi history;
     private final JoinEndpoint joins;
-    private final WorkerApi gateway;
+    private final WorkerApi workerApi;
     private final Executor workers;
     private final int maxBodyBytes;
     private final Connections connections;
@@ -90,7 +90,7 @@ final class ApiHandler {
             HistoryApi history,
             
             JoinEndpoint joins,
-            WorkerApi gateway,
+            WorkerApi workerApi,
             Executor workers,
             int maxBodyBytes,
             Connections connections,
@@ -106,7 +106,7 @@ final class ApiHandler {
         this.remoteGroups = remoteGroups;
         this.history = history;
         this.joins = joins;
-        this.gateway = gateway;
+        this.workerApi = workerApi;
         this.workers = workers;
         this.maxBodyBytes = maxBodyBytes;
         this.connections = connections;
@@ -323,7 +323,7 @@ final class ApiHandler {
             return;
         }
         if (!WorkerPaths.node(info.path()).isEmpty()) {
-            gateway.serve(info, requestContext, caller);
+            workerApi.serve(info, requestContext, caller);
             return;
         }
         if (DebugFlags.covers(info.path())) {

@@ -86,7 +86,7 @@ final class Wiring {
     private final VerbDependencies dependencies;
     private final VerbTable verbs = new VerbTable();
     private final NonResourceRoutes paths;
-    private final WorkerApi gateway;
+    private final WorkerApi workerApi;
     private final RevokedCertificates revoked;
     private final ResourceMetrics metrics;
     private final Aggregator aggregator;
@@ -135,7 +135,7 @@ this.loopback = new Loopback(settings.host(), ports, () -> authenticator(ports.t
                 address,
                 ports.issuer(),
                 remoteGroups);
-        this.gateway = new WorkerApi(
+        this.workerApi = new WorkerApi(
                 ports.feed(),
                 ports.history(),
                 ports.leases(),
@@ -266,7 +266,7 @@ return new Authenticator(certificates, revoked, tokens, ports.clock());
                 remoteGroups,
                 history,
                 new JoinEndpoint(ports.admission(), dependencies.workers()),
-                gateway,
+                workerApi,
                 dependencies.workers(),
                 settings.maxBodyBytes(),
                 connections,

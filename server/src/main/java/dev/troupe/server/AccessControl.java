@@ -23,7 +23,7 @@ import java.time.InstantSource;
  *
  * @param cipher protects the stored keys that only control nodes may use
  */
-record AccessControl(
+public record AccessControl(
         RbacIndex roles,
         Authorizer authorizer,
         ControlNodeCipher cipher,

@@ -1,5 +1,9 @@
 package dev.troupe.server;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
+import dev.troupe.controllermanager.ClusterSingletons;
+
 import dev.troupe.cluster.succession.Succession;
 import dev.troupe.cluster.succession.FormerControlNodes;
 import dev.troupe.certificates.rotation.CaRotationAgent;
@@ -202,10 +206,10 @@ final class ControlNodeStart {
         return system;
     }
 
-    /** By these roles other members know how this one votes, and that it honours a restart grace and ships backups. */
+    /** By these roles other members know the version of this one, and whether it ships backups. */
     private Config withRoles() {
         List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
-        roles.addAll(List.of(RestartGraces.ROLE, Voters.BATCH_ROLE, LeaseQuestions.ROLE));
+        roles.addAll(ClusterVersion.MEMBER_ROLES);
         backups.place().ifPresent(_ -> roles.add(Backups.ROLE));
         return config.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles));
     }
@@ -226,7 +230,7 @@ final class ControlNodeStart {
         if (group != null) {
             group.serving();
         }
-        ClusterSingletons singletons = ClusterSingletons.start(system, config, layer, shown.pki());
+        ClusterSingletons singletons = layer.startSingletons(system, config, shown.pki());
         createDefaults(layer);
         JournalIdentity.of(layer.feed()).ifPresent(journal::remember);
         if (formation == null) {
@@ -294,7 +298,7 @@ final class ControlNodeStart {
                         member.singletons()),
                 access.cipher(),
                 clock,
-                new HistoryRoutes(PlannerSetup.of(system, config, layer, clock)));
+                new HistoryRoutes(layer.planner(system, config)));
     }
 
     private ApiServer serveApi(ActorSystem<?> system, ObjectLayer layer, ApiServerPorts ports)

@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.controllermanager.ClusterSingletons;
+
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -20,7 +22,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The health checks of a control node: one for every part of the system, by name. */
-final class NodeHealthChecks {
+public final class NodeHealthChecks {
     /** Shorter than a client's timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -53,7 +55,7 @@ final class NodeHealthChecks {
                 "change-feed",
                 () -> trouble(persistence.feed().catchUp(), "this node does not receive the commits of the others"));
         readiness.put("entities", () -> trouble(objects.get(ANY), "the entity of " + ANY + " does not answer"));
-        readiness.putAll(services.checks());
+        services.checks().forEach((name, check) -> readiness.put(name, () -> told(check.get(), "the " + name + " does not answer")));
         readiness.put(
                 "shutdown",
                 () -> CoordinatedShutdown.get(system).getShutdownReason().map(why -> "this node stops: " + why));

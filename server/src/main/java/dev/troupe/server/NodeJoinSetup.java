@@ -18,7 +18,7 @@ import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;

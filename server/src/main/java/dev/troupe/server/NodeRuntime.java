@@ -1,5 +1,7 @@
 package dev.troupe.server;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
 import dev.troupe.version.TroupeVersion;
 
 import com.typesafe.config.Config;
@@ -134,17 +136,11 @@ final class NodeRuntime {
     static NodeRuntime start(NodeConfig node, Config config, ClusterNetworkSource ranges) {
         Config agent = config.getConfig("troupe.node")
                 .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
-                .withValue(
-                        "annotations." + ConfigUtil.quoteString(ExclusivePods.NODE_ANNOTATION),
-                        ConfigValueFactory.fromAnyRef("true"))
-                .withValue(
-                        "annotations." + ConfigUtil.quoteString(CaRotationKeys.SUPPORT_ANNOTATION),
-                        ConfigValueFactory.fromAnyRef("true"))
-                .withValue(
-                        "annotations." + ConfigUtil.quoteString(EndpointOrder.SUPPORT_ANNOTATION),
-                        ConfigValueFactory.fromAnyRef("true"))
                 .withValue(NETWORK, ConfigValueFactory.fromAnyRef(NetworkChange.annotation(ranges.current())))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
+for (String name : ClusterVersion.NODE_ANNOTATIONS) {
+agent = agent.withValue("annotations." + ConfigUtil.quoteString(name), ConfigValueFactory.fromAnyRef("true"));
+}
         if (node.runtime().equals("simulated")) {
             NoImages none = new NoImages(node.data());
             SimulatedRuntime simulated = config.getBoolean(FORK)

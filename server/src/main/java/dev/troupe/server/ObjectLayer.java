@@ -1,5 +1,31 @@
 package dev.troupe.server;
 
+import dev.troupe.cluster.membership.MemberVersions;
+
+import dev.troupe.simulation.copy.CopyLimits;
+
+import dev.troupe.simulation.ClusterPlanner;
+
+import dev.troupe.simulation.copy.CopyParts;
+
+import dev.troupe.apiserver.eviction.EvictionClient;
+
+import dev.troupe.controllermanager.SingletonTable;
+
+import java.time.Instant;
+
+import java.util.function.Supplier;
+
+import dev.troupe.protocol.simulation.Planner;
+
+import dev.troupe.controllermanager.ClusterSingletons;
+
+import dev.troupe.pki.Pki;
+
+import org.apache.pekko.cluster.typed.Cluster;
+
+import dev.troupe.controllermanager.KindRegistry;
+
 import dev.troupe.cluster.bootstrap.ExpectedJournal;
 
 import com.typesafe.config.Config;
@@ -35,7 +61,7 @@ import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaClient;
 import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.serviceaccount.TokenRequests;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -60,7 +86,7 @@ import org.slf4j.LoggerFactory;
  * @param metrics to be completed when the API server runs: through it the controllers learn what nodes have measured
  * @param adapters likewise, for the metrics of add-ons
  */
-record ObjectLayer(
+public record ObjectLayer(
         Persistence persistence,
         Kinds kinds,
         ClusterNetworkSource network,
@@ -184,4 +210,20 @@ record ObjectLayer(
     ObjectClient forClients() {
         return new ReplicaReads(objects, feed(), key -> persistence.group().isPresent() && !entities.isAtHand(key));
     }
+
+/** This node must be a member of the cluster. */
+ClusterSingletons startSingletons(ActorSystem<?> system, Config config, Pki pki) {
+// Only the charges of this node are known.
+Supplier<Instant> lastCharge = () -> Cluster.get(system).state().members().size() <= 1 ? quotas.last() : controllers.clock().instant();
+var node = new SingletonTable.NodeParts(pki, access.cipher(), access.accounts().issuer(), access.authorizer(), entities, componentAuthorizer.context(new EvictionClient(objects, feed()), controllers.events()), lastCharge);
+ClusterSingletons started = ClusterSingletons.start(system, SingletonTable.ofNode(config, kinds, node), controllers, () -> MemberVersions.lowest(Cluster.get(system)));
+quotas.connect(started.get(SingletonTable.QUOTAS));
+return started;
+}
+
+/** For {@code troupe plan}. */
+Planner planner(ActorSystem<?> system, Config config) {
+CopyParts parts = CopyParts.of(config, feed(), kinds, access.authorizer(), NodeLeaseSetup.defaultStopAfter(system), controllers.clock());
+return new ClusterPlanner(parts, CopyLimits.USUAL, access.authorizer(), () -> persistence.group().isPresent());
+}
 }

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node that only runs pods. It is not a member of the cluster, hosts no shards, serves no API and has no access to
- * the database: all its reads and writes go through the control nodes' gateway, with its own certificate.
+ * the database: all its reads and writes go through the control nodes' API, with its own certificate.
  */
 public final class WorkerServer {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);

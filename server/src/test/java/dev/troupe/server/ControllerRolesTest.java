@@ -17,7 +17,7 @@ import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.rbac.DefaultRoles;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.rbac.ClusterRoleAggregation;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.serviceaccount.KeyRotation;
 import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.serviceaccount.RootCaPublisher;

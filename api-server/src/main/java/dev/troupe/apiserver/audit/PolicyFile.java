@@ -1,5 +1,11 @@
 package dev.troupe.apiserver.audit;
 
+import java.util.Arrays;
+
+import java.util.stream.Stream;
+
+import dev.troupe.api.ConfigTree;
+
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.apiserver.audit.AuditRule.GroupResources;
@@ -20,6 +26,17 @@ public final class PolicyFile {
     private static final String API_VERSION = "audit.k8s.io/v1";
     private static final Pattern GROUP =
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
+
+private static final Set<String> RULE_FIELDS = Set.of(
+                "level",
+                "users",
+                "userGroups",
+                "verbs",
+                "resources",
+                "namespaces",
+                "nonResourceURLs",
+                "omitStages",
+                "omitManagedFields");
 
     private PolicyFile() {}
 
@@ -42,47 +59,37 @@ public final class PolicyFile {
 
     /** @throws IllegalArgumentException with the field and the cause */
     static AuditPolicy parse(byte[] text) {
-        PolicyNode policy = new PolicyNode("", YamlDocuments.one(text));
-        policy.allow("apiVersion", "kind", "metadata", "rules", "omitStages", "omitManagedFields");
-        policy.require("apiVersion", API_VERSION);
-        policy.require("kind", "Policy");
+        ConfigTree policy = ConfigTree.strict("", YamlDocuments.one(text));
+        policy.allow(Set.of("apiVersion", "kind", "metadata", "rules", "omitStages", "omitManagedFields"));
+        require(policy, "apiVersion", API_VERSION);
+        require(policy, "kind", "Policy");
         List<AuditRule> rules = new ArrayList<>();
-        policy.items("rules").forEach(rule -> rules.add(rule(rule)));
+        policy.children("rules", RULE_FIELDS).forEach(rule -> rules.add(rule(rule)));
         if (rules.isEmpty()) {
-            throw policy.invalid("rules", "must have at least one rule");
+            policy.forbidden("rules", "must have at least one rule");
         }
-        return new AuditPolicy(rules, stages(policy), Boolean.TRUE.equals(policy.flag("omitManagedFields")));
+        return new AuditPolicy(rules, stages(policy), policy.flag("omitManagedFields"));
     }
 
-    private static AuditRule rule(PolicyNode rule) {
-        rule.allow(
-                "level",
-                "users",
-                "userGroups",
-                "verbs",
-                "resources",
-                "namespaces",
-                "nonResourceURLs",
-                "omitStages",
-                "omitManagedFields");
+    private static AuditRule rule(ConfigTree rule) {
         List<GroupResources> resources = new ArrayList<>();
-        rule.items("resources").forEach(item -> resources.add(resources(item)));
+        rule.children("resources", Set.of("group", "resources", "resourceNames")).forEach(item -> resources.add(resources(item)));
         List<String> namespaces = rule.texts("namespaces");
         List<String> paths = rule.texts("nonResourceURLs");
         for (String path : paths) {
             int wildcard = path.indexOf('*');
             if (!path.startsWith("/") && !path.equals("*")) {
-                throw rule.invalid("nonResourceURLs", '"' + path + "\" must begin with /");
+                rule.forbidden("nonResourceURLs", '"' + path + "\" must begin with /");
             }
             if (wildcard >= 0 && wildcard < path.length() - 1) {
-                throw rule.invalid("nonResourceURLs", '"' + path + "\" may have a * only at its end");
+                rule.forbidden("nonResourceURLs", '"' + path + "\" may have a * only at its end");
             }
         }
         if (!paths.isEmpty() && (!resources.isEmpty() || !namespaces.isEmpty())) {
-            throw rule.invalid("nonResourceURLs", "a rule is for either resources or other URLs, not for both");
+            rule.forbidden("nonResourceURLs", "a rule is for either resources or other URLs, not for both");
         }
         return new AuditRule(
-                rule.choice("level", rule.text("level"), Level.values()),
+                choice(rule.at("level"), rule.requiredText("level"), Level.values()),
                 rule.texts("users"),
                 rule.texts("userGroups"),
                 rule.texts("verbs"),
@@ -90,26 +97,35 @@ public final class PolicyFile {
                 namespaces,
                 paths,
                 stages(rule),
-                rule.flag("omitManagedFields"));
+                rule.has("omitManagedFields") ? rule.flag("omitManagedFields") : null);
     }
 
-    private static GroupResources resources(PolicyNode item) {
-        item.allow("group", "resources", "resourceNames");
+    private static GroupResources resources(ConfigTree item) {
         String group = item.text("group");
         if (!group.isEmpty() && !group.equals("*") && !GROUP.matcher(group).matches()) {
-            throw item.invalid("group", '"' + group + "\" is no API group; write it without a version");
+            item.forbidden("group", '"' + group + "\" is no API group; write it without a version");
         }
         List<String> resources = item.texts("resources");
         List<String> names = item.texts("resourceNames");
         if (!names.isEmpty() && resources.isEmpty()) {
-            throw item.invalid("resourceNames", "needs at least one resource in resources");
+            item.forbidden("resourceNames", "needs at least one resource in resources");
         }
         return new GroupResources(group, resources, names);
     }
 
-    private static Set<Stage> stages(PolicyNode node) {
+    private static Set<Stage> stages(ConfigTree node) {
         Set<Stage> stages = EnumSet.noneOf(Stage.class);
-        node.texts("omitStages").forEach(text -> stages.add(node.choice("omitStages", text, Stage.values())));
+        node.texts("omitStages").forEach(text -> stages.add(choice(node.at("omitStages"), text, Stage.values())));
         return stages;
     }
+
+private static void require(ConfigTree policy, String field, String value) {
+if (!policy.text(field).equals(value)) {
+policy.forbidden(field, "must be " + value + ", but is \"" + policy.text(field) + '"');
+}
+}
+
+private static <T> T choice(String path, String name, T[] values) {
+return Stream.of(values).filter(value -> value.toString().equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException(path + ": \"" + name + "\" is unknown; allowed are " + Arrays.toString(values)));
+}
 }

@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.eviction;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -60,8 +62,7 @@ public final class EvictionClient implements ObjectClient {
     private CompletionStage<WriteResponse> evict(WriteRequest.Update eviction, int attempts) {
         return entities.get(eviction.key()).thenCompose(pod -> {
             String phase = Json.text(pod.tree().path("status"), "phase");
-            boolean over = phase.equals("Succeeded")
-                    || phase.equals("Failed")
+            boolean over = PodLifecycle.isFinished(phase)
                     || pod.header().terminating();
             if (over) {
                 return entities.write(eviction);

@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.table;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Conditions;
@@ -37,7 +39,7 @@ final class PodPrinter implements TablePrinter {
         PodRestarts restarts = PodRestarts.of(object, initializing);
         int containers = spec.path("containers").size();
         for (JsonNode init : spec.path("initContainers")) {
-            if (init.path("restartPolicy").asText().equals("Always")) {
+            if (PodLifecycle.isSidecar(init.path("restartPolicy").asText())) {
                 containers++;
             }
         }

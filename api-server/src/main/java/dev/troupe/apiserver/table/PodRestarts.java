@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.table;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +22,7 @@ record PodRestarts(int count, @Nullable Instant last, int readyContainers) {
     static PodRestarts of(JsonNode pod, boolean initializing) {
         Set<String> sidecars = new HashSet<>();
         for (JsonNode init : pod.path("spec").path("initContainers")) {
-            if (init.path("restartPolicy").asText().equals("Always")) {
+            if (PodLifecycle.isSidecar(init.path("restartPolicy").asText())) {
                 sidecars.add(init.path("name").asText());
             }
         }

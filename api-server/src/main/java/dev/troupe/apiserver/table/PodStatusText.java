@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.table;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
@@ -42,7 +44,7 @@ final class PodStatusText {
     }
 
     private static boolean isOver(String phase) {
-        return phase.equals("Succeeded") || phase.equals("Failed");
+        return PodLifecycle.isFinished(phase);
     }
 
     /** The state of the init containers, empty if they have finished. */
@@ -50,7 +52,7 @@ final class PodStatusText {
         Set<String> sidecars = new HashSet<>();
         JsonNode inits = pod.path("spec").path("initContainers");
         for (JsonNode init : inits) {
-            if (init.path("restartPolicy").asText().equals("Always")) {
+            if (PodLifecycle.isSidecar(init.path("restartPolicy").asText())) {
                 sidecars.add(init.path("name").asText());
             }
         }

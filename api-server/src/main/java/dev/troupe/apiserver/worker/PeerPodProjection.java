@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.worker;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +13,7 @@ import java.util.Set;
 
 /** The fields of other nodes' pods and of namespaces that workers may see: those that network policies use. */
 final class PeerPodProjection {
-    private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
+
 
     private PeerPodProjection() {}
 
@@ -29,7 +31,7 @@ final class PeerPodProjection {
         JsonNode status = full.path("status");
         if (Json.text(status, "podIP").isEmpty()
                 || full.path("spec").path("hostNetwork").asBoolean()
-                || ENDED.contains(Json.text(status, "phase"))) {
+                || PodLifecycle.isFinished(Json.text(status, "phase"))) {
             return Optional.empty();
         }
         ObjectNode pod = reduced(full, "Pod");

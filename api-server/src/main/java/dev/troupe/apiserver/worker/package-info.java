@@ -1,5 +1,5 @@
 /**
- * The gateway for nodes without shards: authorizes workers and serves the data they need, in addition to the Kubernetes
+ * The API for nodes without shards: authorizes workers and serves the data they need, in addition to the Kubernetes
  * API.
  */
 @NullMarked

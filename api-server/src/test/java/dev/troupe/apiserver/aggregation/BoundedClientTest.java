@@ -2,7 +2,7 @@ package dev.troupe.apiserver.aggregation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.apiserver.admitting.WebhookServer;
+import dev.troupe.apiserver.WebhookServer;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Vertx;

@@ -22,7 +22,7 @@ final class PolicyFileTest {
                 "rules: [{level: None}, {level: metadata}]            | rules[1].level: \"metadata\" is unknown",
                 "rules: [{level: None, verb: [get]}]                  | rules[0].verb: unknown field",
                 "rules: [{level: None, verbs: get}]                   | rules[0].verbs: must be a list",
-                "rules: [{level: None, verbs: [1]}]                   | rules[0].verbs: must be a list of texts",
+                "rules: [{level: None, verbs: [1]}]                   | rules[0].verbs[0]: must be a string, not 1",
                 "rules: [{level: None, omitManagedFields: 3}]         | rules[0].omitManagedFields: must be true or false",
                 "rules: [{level: None, nonResourceURLs: [version]}]   | rules[0].nonResourceURLs: \"version\" must begin",
                 "rules: [{level: None, nonResourceURLs: ['/a*b']}]    | rules[0].nonResourceURLs: \"/a*b\" may have a *",

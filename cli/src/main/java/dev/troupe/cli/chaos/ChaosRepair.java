@@ -46,7 +46,7 @@ public final class ChaosRepair {
         return open.isPresent();
     }
 
-    /** Another process that runs a plan now. */
+    /** Another process that runs a scenario now. */
     Optional<ProcessHandle> otherRun() {
         return OpenDamage.read(file())
                 .flatMap(OpenDamage.Content::process)
@@ -58,7 +58,7 @@ public final class ChaosRepair {
         Optional<ProcessHandle> other = otherRun();
         if (other.isPresent()) {
             throw new IllegalStateException(
-                    "process " + other.get().pid() + " runs a plan in this cluster; troupe chaos stop ends it");
+                    "process " + other.get().pid() + " runs a scenario in this cluster; troupe chaos stop ends it");
         }
         repair();
     }

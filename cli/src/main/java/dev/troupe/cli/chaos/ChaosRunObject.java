@@ -10,27 +10,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An object of the kind ChaosRun: a plan in the API.
+ * An object of the kind ChaosRun: a scenario in the API.
  *
  * @param phase empty if it is new
  * @param isStopped whether its user wants it to end early
  * @param isForced as {@code troupe chaos run --force}
- * @param plan as in a plan file
+ * @param scenario as in a scenario file
  */
-record ChaosRunObject(String name, String uid, String phase, boolean isStopped, boolean isForced, JsonNode plan) {
+record ChaosRunObject(String name, String uid, String phase, boolean isStopped, boolean isForced, JsonNode scenario) {
     private static final String STOP = "stop";
     private static final String FORCE = "force";
 
     static ChaosRunObject of(JsonNode object) {
-        ObjectNode plan = object.path("spec") instanceof ObjectNode spec ? spec.deepCopy() : Json.object();
-        plan.remove(List.of(STOP, FORCE));
+        ObjectNode scenario = object.path("spec") instanceof ObjectNode spec ? spec.deepCopy() : Json.object();
+        scenario.remove(List.of(STOP, FORCE));
         return new ChaosRunObject(
                 object.at("/metadata/name").asText(),
                 object.at("/metadata/uid").asText(),
                 object.at("/status/phase").asText(),
                 object.at("/spec/" + STOP).asBoolean(),
                 object.at("/spec/" + FORCE).asBoolean(),
-                plan);
+                scenario);
     }
 
     /** The objects of a list, the oldest first. */

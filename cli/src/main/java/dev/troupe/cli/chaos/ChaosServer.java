@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The work of {@code troupe chaos serve}: runs the plans in the API, one at a time. */
+/** The work of {@code troupe chaos serve}: runs the scenarios in the API, one at a time. */
 public final class ChaosServer {
     private static final long LOOK_EVERY_MILLIS = 500;
 
@@ -105,7 +105,7 @@ public final class ChaosServer {
         } else if (other.isEmpty()) {
             run(object, api, cluster);
         } else {
-            String message = "process " + other.get().pid() + " runs another plan";
+            String message = "process " + other.get().pid() + " runs another scenario";
             write(api, object, ChaosRunStatus.of(RunPhase.PENDING, message));
         }
     }
@@ -114,7 +114,7 @@ public final class ChaosServer {
         ChaosSession session;
         try {
             session = ChaosSession.prepare(
-                    LocalTarget.in(directory, say), ScenarioFile.parse(object.plan()), object.isForced(), say);
+                    LocalTarget.in(directory, say), ScenarioFile.parse(object.scenario()), object.isForced(), say);
         } catch (IOException | RuntimeException refused) {
             write(api, object, ChaosRunStatus.of(RunPhase.REFUSED, Failures.text(refused)));
             return;

@@ -46,7 +46,7 @@ public final class LocalTarget extends ChaosTarget {
     /**
      * Repairs what a killed run has left.
      *
-     * @throws IllegalStateException if there is no cluster, or another process runs a plan in it
+     * @throws IllegalStateException if there is no cluster, or another process runs a scenario in it
      */
     public static ChaosTarget in(ClusterDirectory directory, Consumer<String> say)
             throws IOException, InterruptedException {
@@ -61,21 +61,21 @@ public final class LocalTarget extends ChaosTarget {
     }
 
     @Override
-    public ClusterFacts facts(ChaosScenario plan) throws InterruptedException {
+    public ClusterFacts facts(ChaosScenario scenario) throws InterruptedException {
         return cluster.facts(
-                plan,
+                scenario,
                 state.databaseHost().isPresent(),
-                has(plan, FaultAction.DELAY_NODE) && LocalHost.canDelay(),
+                has(scenario, FaultAction.DELAY_NODE) && LocalHost.canDelay(),
                 state.runtime().equals("containerd"),
-                has(plan, FaultAction.FILL_DISK) ? local.disk().sharedWith() : Optional.empty());
+                has(scenario, FaultAction.FILL_DISK) ? local.disk().sharedWith() : Optional.empty());
     }
 
-    private static boolean has(ChaosScenario plan, FaultAction action) {
-        return plan.faults().stream().anyMatch(fault -> fault.action() == action);
+    private static boolean has(ChaosScenario scenario, FaultAction action) {
+        return scenario.faults().stream().anyMatch(fault -> fault.action() == action);
     }
 
     @Override
-    public List<String> problems(ChaosScenario plan) {
+    public List<String> problems(ChaosScenario scenario) {
         return List.of();
     }
 

@@ -20,7 +20,7 @@ final class OpenDamage {
     /**
      * The content of the file.
      *
-     * @param pid of the process that runs the plan
+     * @param pid of the process that runs the scenario
      * @param namespace that the run has created for its clients
      */
     record Content(long pid, String namespace, List<Damage> damage) {

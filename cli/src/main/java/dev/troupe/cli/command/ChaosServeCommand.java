@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
     @Command(
             name = "serve",
             description = {
-                "Runs the plans that the API contains as objects of the kind ChaosRun, one at a time, until Ctrl-C.",
+                "Runs the scenarios that the API contains as objects of the kind ChaosRun, one at a time, until Ctrl-C.",
                 "It creates the kind."
             })
     public final class ChaosServeCommand implements Callable<Integer> {

@@ -1,5 +1,9 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.client.access.Administrator;
 import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.client.access.ServerAddress;
@@ -130,7 +134,7 @@ public final class EndpointChange {
         String turn = "";
         for (NodeView control : controls) {
             String name = control.metadata().name();
-            if (!control.metadata().annotation(EndpointOrder.SUPPORT_ANNOTATION).isEmpty()) {
+            if (ClusterVersion.of(control).has(ClusterFeature.ENDPOINT_CHANGE)) {
                 states.put(name, EndpointOrder.ORDERED);
                 turn = name.equals(last.turn()) && control.status().isReady() ? name : turn;
             } else if (settings.shared().isEmpty()

@@ -40,7 +40,7 @@ final class KubePlayer {
      */
     List<ManifestTarget> create(List<ManifestTarget> targets, List<ManifestTarget> owned) {
         for (ManifestTarget target : targets) {
-            if (target.manifest().isWorkload()
+            if (Workload.isWorkload(target.manifest())
                     && !target.name().isEmpty()
                     && api.get(target.path()).ok()) {
                 throw new IllegalStateException(target + " exists already; --replace deletes it and creates it again");
@@ -51,7 +51,7 @@ final class KubePlayer {
             made.add(make(target));
         }
         ArrayNode owners = Json.array();
-        made.stream().filter(target -> target.manifest().isWorkload()).forEach(target -> owners.add(reference(target)));
+        made.stream().filter(target -> Workload.isWorkload(target.manifest())).forEach(target -> owners.add(reference(target)));
         for (ManifestTarget target : owned) {
             if (isNew(target)) {
                 ObjectNode patch = Json.object();
@@ -81,7 +81,7 @@ final class KubePlayer {
             throw new CancellationException();
         }
         prepare(target.namespace());
-        boolean isNew = target.manifest().isWorkload() || target.name().isEmpty();
+        boolean isNew = Workload.isWorkload(target.manifest()) || target.name().isEmpty();
         if (target.kind().equals("PersistentVolumeClaim")
                 && !isNew
                 && api.get(target.path()).ok()) {

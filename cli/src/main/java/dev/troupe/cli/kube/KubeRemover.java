@@ -31,7 +31,7 @@ final class KubeRemover {
      */
     Removal remove(List<ManifestTarget> targets, boolean volumes) {
         List<ManifestTarget> workloads = targets.stream()
-                .filter(target -> target.manifest().isWorkload())
+                .filter(target -> Workload.isWorkload(target.manifest()))
                 .toList();
         List<String> pods = removeWorkloads(workloads);
         List<ManifestTarget> others = new ArrayList<>(

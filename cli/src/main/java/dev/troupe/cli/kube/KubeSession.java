@@ -1,6 +1,5 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.CreationOrder;
 
 import dev.troupe.client.manifest.Manifest;
 
@@ -82,7 +81,7 @@ public final class KubeSession implements AutoCloseable {
      */
     public void play(List<Manifest> manifests, List<Manifest> configMaps, PlayOptions options) {
         if (!options.start()) {
-            manifests.forEach(Manifest::hold);
+            manifests.forEach(Workload::hold);
         }
         List<ManifestTarget> owned = locate(configMaps, options.namespace());
         List<ManifestTarget> targets = new ArrayList<>(owned);
@@ -123,7 +122,7 @@ public final class KubeSession implements AutoCloseable {
             // What belonged to the deleted pods is being deleted, too, and must not be used again.
             boolean isOld = owned.contains(target)
                     ? api.get(target.path()).body().path("metadata").has("ownerReferences")
-                    : target.manifest().isWorkload() && !target.name().isEmpty();
+                    : Workload.isWorkload(target.manifest()) && !target.name().isEmpty();
             if (isOld) {
                 old.add(target);
             }
@@ -137,10 +136,10 @@ public final class KubeSession implements AutoCloseable {
     private List<ManifestTarget> start(KubePlayer player, List<ManifestTarget> targets, List<ManifestTarget> owned) {
         List<ManifestTarget> made = player.create(targets, owned);
         List<ManifestTarget> workloads =
-                made.stream().filter(target -> target.manifest().isWorkload()).toList();
+                made.stream().filter(target -> Workload.isWorkload(target.manifest())).toList();
         List<JsonNode> pods = new PodWatch(api, player::isStopped).awaitStart(workloads);
         PlayReport report = new PlayReport(
-                made.stream().filter(target -> !target.manifest().hasPodsNow()).toList(), pods);
+                made.stream().filter(target -> !Workload.hasPodsNow(target.manifest())).toList(), pods);
         report.lines().forEach(out);
         report.openPorts().forEach(say);
         return workloads;

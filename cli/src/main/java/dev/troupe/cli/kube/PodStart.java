@@ -1,5 +1,7 @@
 package dev.troupe.cli.kube;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
@@ -60,7 +62,7 @@ public record PodStart(Stage stage, String why) implements Comparable<PodStart> 
 
     public static boolean hasEnded(JsonNode pod) {
         String phase = Json.text(pod.path("status"), "phase");
-        return phase.equals("Succeeded") || phase.equals("Failed");
+        return PodLifecycle.isFinished(phase);
     }
 
     /** A pod whose containers ran and ended with an error was started, too. */

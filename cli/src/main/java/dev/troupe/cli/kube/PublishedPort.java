@@ -1,6 +1,5 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Workload;
 
 import dev.troupe.client.manifest.Manifest;
 

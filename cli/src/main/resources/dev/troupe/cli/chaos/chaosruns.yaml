@@ -22,12 +22,12 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: ChaosRun breaks parts of the cluster by a plan, once. `troupe chaos serve` runs it.
+          description: ChaosRun breaks parts of the cluster by a scenario, once. `troupe chaos serve` runs it.
           required: [spec]
           properties:
             spec:
               type: object
-              description: The plan.
+              description: The scenario.
               required: [faults]
               properties:
                 limits:
@@ -76,7 +76,7 @@ spec:
                       delay: {type: string, description: The delay of each packet. The default is 100ms.}
                 force:
                   type: boolean
-                  description: Allows the plan to break the majority of the control nodes, or the database.
+                  description: Allows the scenario to break the majority of the control nodes, or the database.
                 stop:
                   type: boolean
                   description: Ends the run early. Everything is repaired.
@@ -86,7 +86,7 @@ spec:
               properties:
                 phase:
                   type: string
-                  description: Pending, Running, Succeeded, Failed, Stopped, or Refused if the plan does not fit the cluster.
+                  description: Pending, Running, Succeeded, Failed, Stopped, or Refused if the scenario does not fit the cluster.
                 message: {type: string, description: The reasons for the phase.}
                 startTime: {type: string, format: date-time}
                 endTime: {type: string, format: date-time}

@@ -33,9 +33,9 @@ class ChaosRunObjectTest {
         assertThat(run.isForced()).isTrue();
         assertThat(run.isStopped()).isFalse();
         assertThat(run.isNew()).isTrue();
-        ChaosScenario plan = ScenarioFile.parse(run.plan());
-        assertThat(plan.nodes()).isEqualTo(2);
-        assertThat(plan.faults()).hasToString("[kill-node node-1 for 5s]");
+        ChaosScenario scenario = ScenarioFile.parse(run.scenario());
+        assertThat(scenario.nodes()).isEqualTo(2);
+        assertThat(scenario.faults()).hasToString("[kill-node node-1 for 5s]");
     }
 
     @Test

@@ -30,14 +30,14 @@ class KubeReportsTest {
     void podsThatMustNotStartAreHeldBack() {
         Manifest deployment = new Manifest("f", (ObjectNode) Json.read("""
                 {"apiVersion": "apps/v1", "kind": "Deployment", "spec": {"template": {"spec": {"containers": []}}}}"""));
-        deployment.hold();
+        Workload.hold(deployment);
         assertThat(deployment
                         .object()
                         .at("/spec/template/spec/schedulingGates/0/name")
                         .asText())
                 .isEqualTo("troupe.dev/start");
         Manifest service = new Manifest("f", (ObjectNode) Json.read("{\"apiVersion\":\"v1\",\"kind\":\"Service\"}"));
-        service.hold();
+        Workload.hold(service);
         assertThat(service.object().size()).isEqualTo(2);
     }
 

@@ -57,9 +57,9 @@ class ArchitectureTest {
             Map.entry("cluster", "authentication persistence service"),
             Map.entry("addons", "pki"),
             Map.entry("backup", "persistence"),
-            Map.entry("simulation", "apiserver cluster scheduler storage workload"),
-            Map.entry("server", "addons backup certificates node simulation vxlan"),
-            Map.entry("cli", "server kubectl"));
+            Map.entry("history", "apiserver"), Map.entry("version", ""), Map.entry("controllermanager", "apiserver certificates cluster scheduler storage vxlan workload"), Map.entry("simulation", "controllermanager"), Map.entry("client", "pki scheduler version"),
+            Map.entry("server", "addons backup history node simulation version"),
+            Map.entry("cli", "client server kubectl"));
 
     private static final Pattern API_PACKAGE = Pattern.compile("dev\\.troupe\\.(api(\\.\\w+)?)(\\..+)?");
 
@@ -122,6 +122,14 @@ class ArchitectureTest {
                     .check(ProductClasses.ALL);
         }
     }
+
+@Test
+void librariesUseOnlyLibraries() throws IOException {
+try (Stream<Path> entries = Files.list(Path.of("../lib"))) {
+List<String> libraries = entries.filter(entry -> Files.exists(entry.resolve("pom.xml"))).map(entry -> String.valueOf(entry.getFileName()).replace("-", "")).toList();
+assertThat(libraries.stream().flatMap(ArchitectureTest::reachableFrom)).isNotEmpty().isSubsetOf(libraries);
+}
+}
 
     private static Stream<String> reachableFrom(String module) {
         Stream<String> used = Stream.of(USES.get(module).split(" ")).filter(name -> !name.isEmpty());

@@ -1,5 +1,9 @@
 package dev.troupe.client.access;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
+import org.jspecify.annotations.Nullable;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
@@ -22,10 +26,11 @@ import java.util.TreeMap;
  * @param byName without nodes that the API does not know
  * @param ociRuntimes by the node's name, the program that runs its containers; without nodes that do not report it
  * @param waiting by the node's name, its parts that wait for ports of other programs
+ * @param clusterVersion the lowest of all nodes; null if no server has answered
  * @param known whether any server has answered
  */
 public record NodeConditions(
-        Map<String, String> byName, Map<String, String> ociRuntimes, Map<String, String> waiting, boolean known) {
+        Map<String, String> byName, Map<String, String> ociRuntimes, Map<String, String> waiting, @Nullable Integer clusterVersion, boolean known) {
     public static final String READY = "ready";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -45,7 +50,7 @@ public record NodeConditions(
                 }
             }
         }
-        return new NodeConditions(Map.of(), Map.of(), Map.of(), false);
+        return new NodeConditions(Map.of(), Map.of(), Map.of(), null, false);
     }
 
     /** Reads a list of nodes. */
@@ -65,7 +70,8 @@ public record NodeConditions(
                 ociRuntimes.put(name, runtime.asText());
             }
         }
-        return new NodeConditions(byName, ociRuntimes, waiting, true);
+        ClusterVersion lowest = ClusterVersion.lowest(list.path("items").valueStream().map(NodeView::of).map(ClusterVersion::of));
+return new NodeConditions(byName, ociRuntimes, waiting, lowest.number(), true);
     }
 
     private static String readiness(JsonNode node) {

@@ -1,5 +1,11 @@
 package dev.troupe.client.ca;
 
+import dev.troupe.api.view.NodeView;
+
+import dev.troupe.protocol.node.ClusterVersion;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.view.ObjectMetaView;
@@ -23,7 +29,7 @@ record NodeReport(String name, boolean follows, boolean ready, String text) {
             ObjectMetaView metadata = ObjectMetaView.of(node);
             all.add(new NodeReport(
                     metadata.name(),
-                    !metadata.annotation(CaRotationKeys.SUPPORT_ANNOTATION).isEmpty(),
+                    ClusterVersion.of(NodeView.of(node)).has(ClusterFeature.CA_ROTATION),
                     Conditions.isTrue(node, "Ready"),
                     metadata.annotation(CaRotationKeys.REPORT_ANNOTATION)));
         }

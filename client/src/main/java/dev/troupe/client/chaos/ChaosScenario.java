@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * A plan of faults.
+ * A scenario of faults.
  *
  * @param nodes how many nodes may be broken at the same time
  * @param pods how many pods may be broken at the same time

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/** One run of a plan that fits its cluster. */
+/** One run of a scenario that fits its cluster. */
 public final class ChaosSession {
     /** Of the namespaces that runs create. */
     static final String PREFIX = "troupe-chaos-";
@@ -25,37 +25,37 @@ public final class ChaosSession {
 
     private final ChaosTarget target;
     private final ClusterUnderChaos cluster;
-    private final ChaosScenario plan;
+    private final ChaosScenario scenario;
     private final DamageLimits limits;
     private final RunProgress progress;
 
-    private ChaosSession(ChaosTarget target, ChaosScenario plan, DamageLimits limits, RunProgress progress) {
+    private ChaosSession(ChaosTarget target, ChaosScenario scenario, DamageLimits limits, RunProgress progress) {
         this.target = target;
         this.cluster = target.cluster();
-        this.plan = plan;
+        this.scenario = scenario;
         this.limits = limits;
         this.progress = progress;
     }
 
     /**
-     * Checks a plan, and breaks nothing.
+     * Checks a scenario, and breaks nothing.
      *
      * @param isForced whether the majority of the control nodes, or the database, may be broken
      * @param say receives progress messages, a line each
-     * @throws IllegalArgumentException if the plan does not fit the cluster, with all reasons
+     * @throws IllegalArgumentException if the scenario does not fit the cluster, with all reasons
      */
-    public static ChaosSession prepare(ChaosTarget target, ChaosScenario plan, boolean isForced, Consumer<String> say)
+    public static ChaosSession prepare(ChaosTarget target, ChaosScenario scenario, boolean isForced, Consumer<String> say)
             throws InterruptedException {
-        ClusterFacts facts = target.facts(plan);
-        List<String> problems = new ArrayList<>(target.problems(plan));
-        problems.addAll(ScenarioCheck.problems(plan, facts, isForced));
-        problems.addAll(ChaosClients.problems(plan.urls()));
+        ClusterFacts facts = target.facts(scenario);
+        List<String> problems = new ArrayList<>(target.problems(scenario));
+        problems.addAll(ScenarioCheck.problems(scenario, facts, isForced));
+        problems.addAll(ChaosClients.problems(scenario.urls()));
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(
-                    "nothing was broken, because of the plan:\n  " + String.join("\n  ", problems));
+                    "nothing was broken, because of the scenario:\n  " + String.join("\n  ", problems));
         }
-        DamageLimits limits = new DamageLimits(plan.nodes(), plan.pods(), facts.controlNodes(), isForced);
-        return new ChaosSession(target, plan, limits, new RunProgress(say));
+        DamageLimits limits = new DamageLimits(scenario.nodes(), scenario.pods(), facts.controlNodes(), isForced);
+        return new ChaosSession(target, scenario, limits, new RunProgress(say));
     }
 
     /** Ends the run early, or lets it begin no fault. */
@@ -68,7 +68,7 @@ public final class ChaosSession {
         return progress.results();
     }
 
-    /** Runs the plan, and repairs everything, also if a signal ends this process. */
+    /** Runs the scenario, and repairs everything, also if a signal ends this process. */
     public RunReport run() throws IOException, InterruptedException {
         // The namespace of an earlier run may still be terminating.
         ConfigMaps objects = new ConfigMaps(PREFIX + Long.toString(System.currentTimeMillis(), RADIX));
@@ -125,9 +125,9 @@ public final class ChaosSession {
     private RunReport run(ScenarioRun run, ConfigMaps objects, WriteHistory history) throws InterruptedException {
         List<FaultResult> results;
         Optional<String> amiss;
-        ChaosClients clients = ChaosClients.start(cluster, plan.urls(), objects, history);
+        ChaosClients clients = ChaosClients.start(cluster, scenario.urls(), objects, history);
         try (clients) {
-            results = run.run(plan.faults());
+            results = run.run(scenario.faults());
             List<Connection> servers = cluster.servers().stream()
                     .map(server -> new Connection(cluster.administrator(), List.of(server), 0))
                     .toList();

@@ -4,15 +4,15 @@ package dev.troupe.client.chaos;
 import java.io.IOException;
 import java.util.List;
 
-/** The kind of cluster that a plan breaks: a local one, or a {@link MachineTarget}. */
+/** The kind of cluster that a scenario breaks: a local one, or a {@link MachineTarget}. */
 public abstract class ChaosTarget {
     public abstract ClusterUnderChaos cluster();
 
-    /** Reads what a plan is compared with. */
-    public abstract ClusterFacts facts(ChaosScenario plan) throws InterruptedException;
+    /** Reads what a scenario is compared with. */
+    public abstract ClusterFacts facts(ChaosScenario scenario) throws InterruptedException;
 
-    /** Why this kind of cluster cannot run the plan, beyond what {@link PlanCheck} finds. */
-    public abstract List<String> problems(ChaosScenario plan) throws InterruptedException;
+    /** Why this kind of cluster cannot run the scenario, beyond what {@link PlanCheck} finds. */
+    public abstract List<String> problems(ChaosScenario scenario) throws InterruptedException;
 
     /** Begins a run. @param namespace that the run creates for its clients */
     public abstract Hosts open(String namespace) throws IOException;

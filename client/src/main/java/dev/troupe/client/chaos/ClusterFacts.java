@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a plan is compared with.
+ * What a scenario is compared with.
  *
  * @param nodes all nodes
  * @param controlNodes those that serve the API
@@ -19,7 +19,7 @@ import java.util.Set;
  *     is one; only known if a fault needs it
  * @param namespaces all namespaces
  * @param pods for each target with a valid selector, the number of Ready pods that a controller would replace
- * @param wrongSelectors the other selectors, each with its place in the plan and what is wrong
+ * @param wrongSelectors the other selectors, each with its place in the scenario and what is wrong
  */
 public record ClusterFacts(
         List<String> nodes,

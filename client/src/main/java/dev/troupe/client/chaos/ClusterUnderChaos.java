@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A running cluster, as the plan and the clients see it.
+ * A running cluster, as the scenario and the clients see it.
  *
  * @param servers the URLs of the API; in a local cluster, one for each control node
  * @param administrator uses the API at the address in the kubeconfig
@@ -49,9 +49,9 @@ public record ClusterUnderChaos(List<String> nodes, List<String> controlNodes, L
         return down;
     }
 
-    /** Reads what a plan is compared with. {@link ClusterFacts} explains the arguments. */
+    /** Reads what a scenario is compared with. {@link ClusterFacts} explains the arguments. */
     public ClusterFacts facts(
-            ChaosScenario plan,
+            ChaosScenario scenario,
             boolean hasDatabaseHost,
             boolean canDelay,
             boolean hasContainers,
@@ -65,7 +65,7 @@ public record ClusterUnderChaos(List<String> nodes, List<String> controlNodes, L
                     .forEach(item -> namespaces.add(item.at("/metadata/name").asText()));
             Map<PodTarget, Integer> pods = new HashMap<>();
             List<String> wrongSelectors = new ArrayList<>();
-            for (ScheduledFault fault : plan.faults()) {
+            for (ScheduledFault fault : scenario.faults()) {
                 if (fault.pods().isPresent()) {
                     PodTarget target = fault.pods().get();
                     Optional<Reply> reply = connection.send("GET", path(target));

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a plan can do, with the fields of a fault that each action has. */
+/** What a scenario can do, with the fields of a fault that each action has. */
 public enum FaultAction {
     /** Deletes pods, which their controllers replace. */
     DELETE_PODS("delete-pods", null, Field.NAMESPACE, Field.SELECTOR, Field.COUNT),
@@ -31,7 +31,7 @@ public enum FaultAction {
     /** Fills the file system with the cluster's data. */
     FILL_DISK("fill-disk", Damage.Kind.FULL_DISK, Field.FOR);
 
-    /** The names of fields in a plan. */
+    /** The names of fields in a scenario. */
     static final class Field {
         static final String ACTION = "action";
         static final String AT = "at";
@@ -56,7 +56,7 @@ public enum FaultAction {
         this.fields = Set.of(fields);
     }
 
-    /** Its name in a plan. */
+    /** Its name in a scenario. */
     public String text() {
         return text;
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a plan must keep on machines. Pure functions.
+ * What a scenario must keep on machines. Pure functions.
  *
  * @param nodes what each node has said; without those that have not answered, or are too old for faults
  */

@@ -130,15 +130,15 @@ public final class MachineTarget extends ChaosTarget {
     }
 
     @Override
-    public ClusterFacts facts(ChaosScenario plan) throws InterruptedException {
-        return cluster.facts(plan, false, true, true, Optional.empty());
+    public ClusterFacts facts(ChaosScenario scenario) throws InterruptedException {
+        return cluster.facts(scenario, false, true, true, Optional.empty());
     }
 
     @Override
-    public List<String> problems(ChaosScenario plan) throws InterruptedException {
+    public List<String> problems(ChaosScenario scenario) throws InterruptedException {
         List<String> problems = new ArrayList<>();
         try (Connection connection = cluster.connect()) {
-            for (ScheduledFault fault : plan.faults()) {
+            for (ScheduledFault fault : scenario.faults()) {
                 Set<String> hit = new HashSet<>(Set.of(fault.node()));
                 if (fault.pods().isPresent()) {
                     connection

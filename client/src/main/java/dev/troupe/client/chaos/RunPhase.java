@@ -12,7 +12,7 @@ public enum RunPhase {
     FAILED,
     /** It was ended early, and everything works again. */
     STOPPED,
-    /** The plan does not fit the cluster, and nothing was broken. */
+    /** The scenario does not fit the cluster, and nothing was broken. */
     REFUSED;
 
     /** As in the API. */

@@ -8,28 +8,28 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds what is wrong with a plan before anything is broken. */
+/** Finds what is wrong with a scenario before anything is broken. */
 final class ScenarioCheck {
-    private final ChaosScenario plan;
+    private final ChaosScenario scenario;
     private final ClusterFacts cluster;
     private final DamageLimits limits;
     private final List<String> problems = new ArrayList<>();
 
-    private ScenarioCheck(ChaosScenario plan, ClusterFacts cluster, boolean isForced) {
-        this.plan = plan;
+    private ScenarioCheck(ChaosScenario scenario, ClusterFacts cluster, boolean isForced) {
+        this.scenario = scenario;
         this.cluster = cluster;
-        this.limits = new DamageLimits(plan.nodes(), plan.pods(), cluster.controlNodes(), isForced);
+        this.limits = new DamageLimits(scenario.nodes(), scenario.pods(), cluster.controlNodes(), isForced);
     }
 
-    /** All problems, each with the place in the plan; empty if the plan can run. */
-    static List<String> problems(ChaosScenario plan, ClusterFacts cluster, boolean isForced) {
-        ScenarioCheck check = new ScenarioCheck(plan, cluster, isForced);
+    /** All problems, each with the place in the scenario; empty if the scenario can run. */
+    static List<String> problems(ChaosScenario scenario, ClusterFacts cluster, boolean isForced) {
+        ScenarioCheck check = new ScenarioCheck(scenario, cluster, isForced);
         if (!cluster.down().isEmpty() && !isForced) {
             check.problems.add("not Ready: " + String.join(", ", cluster.down())
-                    + "; the plan would begin in a cluster that does not work; " + DamageLimits.FORCE);
+                    + "; the scenario would begin in a cluster that does not work; " + DamageLimits.FORCE);
         }
         check.problems.addAll(cluster.wrongSelectors());
-        plan.faults().forEach(check::check);
+        scenario.faults().forEach(check::check);
         return List.copyOf(check.problems);
     }
 
@@ -102,10 +102,10 @@ final class ScenarioCheck {
 
     /** With all that begins before it and is not repaired yet. Of several at the same time, the last is too much. */
     private void checkDamage(ScheduledFault fault) {
-        int index = plan.faults().indexOf(fault);
-        List<ScheduledFault> together = plan.faults().stream()
+        int index = scenario.faults().indexOf(fault);
+        List<ScheduledFault> together = scenario.faults().stream()
                 .filter(other -> other.isThereWhen(fault))
-                .filter(other -> !other.at().equals(fault.at()) || plan.faults().indexOf(other) <= index)
+                .filter(other -> !other.at().equals(fault.at()) || scenario.faults().indexOf(other) <= index)
                 .toList();
         for (ScheduledFault other : together) {
             boolean isSame = !fault.node().isEmpty() && fault.node().equals(other.node());

@@ -1,5 +1,7 @@
 package dev.troupe.client.chaos;
 
+import dev.troupe.api.ConfigTree;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoUrl;
@@ -18,10 +20,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads plans, in YAML or JSON. */
+/** Reads scenarios, in YAML or JSON. */
 public final class ScenarioFile {
     private static final Duration USUAL_LENGTH = Duration.ofSeconds(30);
-    private static final List<String> PLAN_FIELDS = List.of("limits", "urls", "faults");
+    private static final List<String> SCENARIO_FIELDS = List.of("limits", "urls", "faults");
     private static final List<String> LIMIT_FIELDS = List.of("nodes", "pods");
     private static final List<String> FAULT_FIELDS = List.of(Field.ACTION, Field.AT);
     private static final List<String> OWN_FIELDS =
@@ -54,23 +56,23 @@ public final class ScenarioFile {
 
     /** As {@link #parse(byte[])}. */
     public static ChaosScenario parse(JsonNode document) {
-        PlanFields plan = new PlanFields("", document);
+        ConfigTree scenario = ConfigTree.strict("", document);
         List<String> problems = new ArrayList<>();
-        attempt(problems, plan, () -> plan.allow(PLAN_FIELDS));
-        PlanFields none = new PlanFields("limits", Json.object());
-        PlanFields limits = attempt(problems, none, () -> plan.child("limits").allow(LIMIT_FIELDS));
+        attempt(problems, scenario, () -> scenario.allow(SCENARIO_FIELDS));
+        ConfigTree none = ConfigTree.strict("limits", Json.object());
+        ConfigTree limits = attempt(problems, none, () -> scenario.child("limits", LIMIT_FIELDS));
         int nodes = attempt(problems, 1, () -> limits.number("nodes", 0, 1));
         int pods = attempt(problems, 1, () -> limits.number("pods", 0, 1));
         List<URI> urls = attempt(
                 problems,
                 List.of(),
-                () -> plan.texts("urls").stream().map(ScenarioFile::url).toList());
+                () -> scenario.texts("urls").stream().map(ScenarioFile::url).toList());
         List<ScheduledFault> faults = new ArrayList<>();
-        List<JsonNode> list = attempt(problems, List.of(), () -> plan.list("faults"));
+        List<JsonNode> list = attempt(problems, List.of(), () -> scenario.list("faults").valueStream().toList());
         for (int i = 0; i < list.size(); i++) {
             String place = "faults[" + i + ']';
             JsonNode fault = list.get(i);
-            attempt(problems, true, () -> faults.add(fault(new PlanFields(place, fault))));
+            attempt(problems, true, () -> faults.add(fault(ConfigTree.strict(place, fault))));
         }
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n  ", problems));
@@ -81,7 +83,7 @@ public final class ScenarioFile {
         return new ChaosScenario(nodes, pods, urls, faults);
     }
 
-    /** Reads a part of a plan. If it is not valid, its problem is added to the others. */
+    /** Reads a part of a scenario. If it is not valid, its problem is added to the others. */
     private static <T> T attempt(List<String> problems, T otherwise, Supplier<T> part) {
         try {
             return part.get();
@@ -103,8 +105,8 @@ public final class ScenarioFile {
         throw new IllegalArgumentException("urls: " + text + " does not begin with http://HOST or https://HOST");
     }
 
-    private static ScheduledFault fault(PlanFields fields) {
-        String name = fields.needed(Field.ACTION);
+    private static ScheduledFault fault(ConfigTree fields) {
+        String name = fields.requiredText(Field.ACTION);
         FaultAction action = FaultAction.parse(name)
                 .orElseThrow(() -> new IllegalArgumentException(fields.at(Field.ACTION) + ": " + name
                         + " is unknown; known are " + String.join(", ", FaultAction.names())));
@@ -113,17 +115,17 @@ public final class ScenarioFile {
         fields.allow(known);
         Optional<PodTarget> pods = action.has(Field.NAMESPACE)
                 ? Optional.of(new PodTarget(
-                        fields.needed(Field.NAMESPACE),
-                        fields.text(Field.SELECTOR, ""),
+                        fields.requiredText(Field.NAMESPACE),
+                        fields.text(Field.SELECTOR),
                         fields.number(Field.COUNT, 1, 1)))
                 : Optional.empty();
         return new ScheduledFault(
-                fields.path(),
+                fields.at(""),
                 action,
                 fields.duration(Field.AT, Duration.ZERO),
                 action.has(Field.FOR) ? fields.duration(Field.FOR, USUAL_LENGTH) : Duration.ZERO,
                 pods,
-                action.has(Field.NODE) ? fields.needed(Field.NODE) : "",
+                action.has(Field.NODE) ? fields.requiredText(Field.NODE) : "",
                 fields.texts(Field.FROM),
                 fields.duration(Field.DELAY, Duration.ofMillis(100)));
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/** Begins and ends the faults of a plan at their times, and never breaks more at once than the limits allow. */
+/** Begins and ends the faults of a scenario at their times, and never breaks more at once than the limits allow. */
 final class ScenarioRun {
     private static final long LOOK_EVERY_MILLIS = 100;
 

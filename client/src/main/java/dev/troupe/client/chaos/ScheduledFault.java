@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One fault of a plan.
+ * One fault of a scenario.
  *
- * @param place in the plan, for messages: {@code faults[0]}
+ * @param place in the scenario, for messages: {@code faults[0]}
  * @param at when it begins, from the start of the run
  * @param lasts until it is repaired; zero for faults of pods
  * @param pods the pods to hit, for actions on pods

@@ -1,4 +1,4 @@
-/** {@code troupe chaos}: breaks parts of a cluster by a plan, repairs them, and reports what clients saw. */
+/** {@code troupe chaos}: breaks parts of a cluster by a scenario, repairs them, and reports what clients saw. */
 @NullMarked
 package dev.troupe.client.chaos;
 

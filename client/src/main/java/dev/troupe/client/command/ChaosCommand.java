@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe chaos}. */
 @Command(
         name = "chaos",
-        description = "Breaks parts of a cluster by a plan, and reports what clients saw.",
+        description = "Breaks parts of a cluster by a scenario, and reports what clients saw.",
         subcommands = {ChaosCommand.Run.class})
 public final class ChaosCommand implements Callable<Integer> {
     private static final int USAGE = 2;
@@ -37,7 +37,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Command(
             name = "run",
             description = {
-                "Runs a plan, repairs everything, and reports what clients saw meanwhile.",
+                "Runs a scenario, repairs everything, and reports what clients saw meanwhile.",
                 "Ctrl-C, and for a local cluster troupe chaos stop, end it early; then everything is repaired, too.",
                 "Nodes on machines take faults only if their setting troupe.chaos.enabled is true."
             })
@@ -45,22 +45,22 @@ public final class ChaosCommand implements Callable<Integer> {
         @Mixin
         private ClusterOptions cluster = new ClusterOptions();
 
-        @Parameters(paramLabel = "FILE", description = "The plan, in YAML.")
+        @Parameters(paramLabel = "FILE", description = "The scenario, in YAML.")
         private Path file = Path.of("");
 
         @Option(
                 names = "--force",
-                description = "Allows a plan to break the majority of the control nodes, or the database.")
+                description = "Allows a scenario to break the majority of the control nodes, or the database.")
         private boolean force;
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            ChaosScenario plan = ScenarioFile.read(file);
+            ChaosScenario scenario = ScenarioFile.read(file);
             Consumer<String> say = TerminalStream.messages(System.err);
             Optional<ClusterDirectory> local = cluster.local(new LayoutOptions().layout());
                         ChaosTarget target =
                     local.isPresent() ? ThisMachine.get().chaosTarget(local.get(), say) : MachineTarget.of(cluster.credentials(), say);
-            RunReport report = ChaosSession.prepare(target, plan, force, say).run();
+            RunReport report = ChaosSession.prepare(target, scenario, force, say).run();
             report.lines().forEach(TerminalStream.messages(System.out));
             return report.isGood() ? 0 : 1;
         }

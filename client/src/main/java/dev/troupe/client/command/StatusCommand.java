@@ -94,8 +94,7 @@ public final class StatusCommand implements Callable<Integer> {
     record MachinesStatus(
             List<MachineParts> nodes,
             Api api,
-            Readiness parts,
-            @Nullable JournalMembers journal,
+            @Nullable Integer clusterVersion, Readiness parts, @Nullable JournalMembers journal,
             @Nullable Map<String, BackupReport> backups,
             @Nullable SpaceReport space) {}
 
@@ -266,7 +265,7 @@ ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
                 .toList();
         MachinesStatus status = new MachinesStatus(
                 nodes,
-                new Api(credentials.server().toString(), cluster.kubeconfig().toString()),
+                new Api(credentials.server().toString(), cluster.kubeconfig().toString()), conditions.clusterVersion(),
                 readiness,
                 JournalStatus.of(credentials, servers).orElse(null),
                 BackupStatus.of(credentials, servers).orElse(null),
@@ -283,6 +282,9 @@ ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
         System.out.printf(
                 "api       %s%nkubeconfig %s%n",
                 status.api().server(), status.api().kubeconfig());
+if (status.clusterVersion() != null) {
+System.out.println("cluster version " + status.clusterVersion());
+}
         if (status.journal() != null) {
             JournalStatus.lines(status.journal()).forEach(System.out::println);
         }

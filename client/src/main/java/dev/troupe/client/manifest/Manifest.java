@@ -1,6 +1,7 @@
 package dev.troupe.client.manifest;
 
 
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 
@@ -30,26 +31,6 @@ public record Manifest(String origin, ObjectNode object) {
         return Json.text(object.path("metadata"), "namespace");
     }
 
-    /** Whether its name must be unused: objects with pods are never changed in place. */
-    public boolean isWorkload() {
-        return Workload.of(object).isPresent();
-    }
-
-    /** Whether pods stand for the object when it was created; those of a CronJob come later. */
-    public boolean hasPodsNow() {
-        return Workload.of(object).filter(kind -> kind != Workload.CRON_JOB).isPresent();
-    }
-
-    /** Holds its pods back: they are created, but no node gets them. */
-    public void hold() {
-        Workload.of(object)
-                .map(workload -> workload.podSpec(object))
-                .filter(ObjectNode.class::isInstance)
-                .ifPresent(spec -> ((ObjectNode) spec)
-                        .withArray("schedulingGates")
-                        .addObject()
-                        .put("name", "troupe.dev/start"));
-    }
 
     /** Its place, kind and name, for messages. */
     @Override

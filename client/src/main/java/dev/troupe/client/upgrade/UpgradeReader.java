@@ -1,5 +1,11 @@
 package dev.troupe.client.upgrade;
 
+import dev.troupe.api.view.NodeView;
+
+import dev.troupe.protocol.node.ClusterVersion;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.protocol.journal.SchemaState;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -59,7 +65,7 @@ public final class UpgradeReader {
         for (JsonNode node : nodes.path("items")) {
             JsonNode metadata = node.path("metadata");
             String name = Json.text(metadata, "name");
-            if (!metadata.path("annotations").has(ExclusivePods.NODE_ANNOTATION)) {
+            if (!ClusterVersion.of(NodeView.of(node)).has(ClusterFeature.RESTART_GRACE)) {
                 withoutGrace.add(name);
             }
             found.add(new Node(

@@ -27,7 +27,7 @@ final class NodeConditionsTest {
 
     @Test
     void saysOnlyThatTheProcessRunsWhereNobodyCanBeAsked() {
-        assertThat(new NodeConditions(Map.of(), Map.of(), Map.of(), false).of("node-1"))
+        assertThat(new NodeConditions(Map.of(), Map.of(), Map.of(), null, false).of("node-1"))
                 .isEqualTo("process runs; the API does not answer");
     }
 }

@@ -11,7 +11,7 @@ class NodeReportTest {
     void aNodeOfTheFirstReleasePreventsARotation() {
         List<NodeReport> nodes = NodeReport.of(Json.read("""
                 {"items":[{"metadata":{"name":"old","annotations":{"troupe.dev/version":"0.1.0"}}},
-                          {"metadata":{"name":"new","annotations":{"troupe.dev/follows-ca-rotation":"true"}}}]}"""));
+                          {"metadata":{"name":"new"},"status":{"declaredFeatures":["RestartAllContainersOnContainerExits"]}}]}"""));
 
         assertThatThrownBy(() -> NodeReport.requireSupport(nodes))
                 .hasMessage("the version of Troupe on old cannot replace its CA; upgrade all nodes first");

@@ -14,8 +14,8 @@ class MachineRulesTest {
             "m1", new NodeChaosState(true, 60_000, false, ""), "m2", new NodeChaosState(false, 60_000, false, "")));
 
     private static List<String> problems(String fault, String... hit) {
-        ChaosScenario plan = ScenarioFile.parse(("faults: [{" + fault + "}]").getBytes(StandardCharsets.UTF_8));
-        return RULES.problems(plan.faults().getFirst(), Set.of(hit));
+        ChaosScenario scenario = ScenarioFile.parse(("faults: [{" + fault + "}]").getBytes(StandardCharsets.UTF_8));
+        return RULES.problems(scenario.faults().getFirst(), Set.of(hit));
     }
 
     @Test

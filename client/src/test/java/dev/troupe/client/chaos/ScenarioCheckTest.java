@@ -30,12 +30,12 @@ class ScenarioCheckTest {
     private static final ClusterFacts SEPARATE_DISK = new ClusterFacts(
             NODES, NODES, Set.of(), true, false, true, Optional.empty(), Set.of(), Map.of(), List.of());
 
-    private static List<String> problems(String plan, boolean isForced) {
-        return ScenarioCheck.problems(ScenarioFile.parse(plan.getBytes(StandardCharsets.UTF_8)), CLUSTER, isForced);
+    private static List<String> problems(String scenario, boolean isForced) {
+        return ScenarioCheck.problems(ScenarioFile.parse(scenario.getBytes(StandardCharsets.UTF_8)), CLUSTER, isForced);
     }
 
-    private static List<String> problems(String plan) {
-        return problems(plan, false);
+    private static List<String> problems(String scenario) {
+        return problems(scenario, false);
     }
 
     @Test
@@ -71,7 +71,7 @@ class ScenarioCheckTest {
 
     @Test
     void neverTakesTheMajorityOfControlNodesUnlessForced() {
-        String plan = """
+        String scenario = """
             limits: {nodes: 2}
             faults:
               - {action: kill-node, node: node-1, for: 10s}
@@ -79,11 +79,11 @@ class ScenarioCheckTest {
             """;
         String majority = "faults[1]: 2 of 3 control nodes would be broken at the same time, which is the majority;"
                 + " " + DamageLimits.FORCE;
-        assertThat(problems(plan.formatted("partition-node", "node-2"))).containsExactly(majority);
-        assertThat(problems(plan.formatted("partition-node", "node-2"), true)).isEmpty();
-        assertThat(problems(plan.formatted("partition-node", "node-2").replace("at: 9s", "at: 0s")))
+        assertThat(problems(scenario.formatted("partition-node", "node-2"))).containsExactly(majority);
+        assertThat(problems(scenario.formatted("partition-node", "node-2"), true)).isEmpty();
+        assertThat(problems(scenario.formatted("partition-node", "node-2").replace("at: 9s", "at: 0s")))
                 .containsExactly(majority);
-        assertThat(problems(plan.formatted("partition-node", "node-4"))).isEmpty();
+        assertThat(problems(scenario.formatted("partition-node", "node-4"))).isEmpty();
     }
 
     @Test
@@ -114,37 +114,37 @@ class ScenarioCheckTest {
                 Set.of("shop"),
                 Map.of(),
                 List.of("faults[7]: what is app=?"));
-        ChaosScenario plan = ScenarioFile.parse("faults: [{action: stop-database}]".getBytes(StandardCharsets.UTF_8));
-        assertThat(ScenarioCheck.problems(plan, broken, false))
+        ChaosScenario scenario = ScenarioFile.parse("faults: [{action: stop-database}]".getBytes(StandardCharsets.UTF_8));
+        assertThat(ScenarioCheck.problems(scenario, broken, false))
                 .containsExactly(
-                        "not Ready: node-3; the plan would begin in a cluster that does not work; "
+                        "not Ready: node-3; the scenario would begin in a cluster that does not work; "
                                 + DamageLimits.FORCE,
                         "faults[7]: what is app=?",
                         "faults[0]: without the database nobody can write; " + DamageLimits.FORCE);
         List<String> one = NODES.subList(0, 1);
         ClusterFacts single = new ClusterFacts(
                 one, one, Set.of(), false, false, false, Optional.empty(), Set.of("shop"), Map.of(), List.of());
-        assertThat(ScenarioCheck.problems(plan, single, false))
+        assertThat(ScenarioCheck.problems(scenario, single, false))
                 .containsExactly("faults[0]: this cluster has no database on a host of its own");
-        assertThat(ScenarioCheck.problems(plan, CLUSTER, false))
+        assertThat(ScenarioCheck.problems(scenario, CLUSTER, false))
                 .containsExactly("faults[0]: without the database nobody can write; " + DamageLimits.FORCE);
     }
 
     @Test
     void fillsOnlyADiskThatTheMachineDoesNotNeed() {
-        ChaosScenario plan = ScenarioFile.parse("faults: [{action: fill-disk}]".getBytes(StandardCharsets.UTF_8));
-        assertThat(ScenarioCheck.problems(plan, CLUSTER, true))
+        ChaosScenario scenario = ScenarioFile.parse("faults: [{action: fill-disk}]".getBytes(StandardCharsets.UTF_8));
+        assertThat(ScenarioCheck.problems(scenario, CLUSTER, true))
                 .containsExactly("faults[0]: this machine itself needs the file system with the cluster's data, which"
                         + " also contains /var; create the cluster in a file system of its own");
-        assertThat(ScenarioCheck.problems(plan, SEPARATE_DISK, true)).isEmpty();
-        assertThat(ScenarioCheck.problems(plan, SEPARATE_DISK, false))
+        assertThat(ScenarioCheck.problems(scenario, SEPARATE_DISK, true)).isEmpty();
+        assertThat(ScenarioCheck.problems(scenario, SEPARATE_DISK, false))
                 .containsExactly("faults[0]: without space nobody can write; " + DamageLimits.FORCE);
     }
 
     /** Its start writes files. */
     @Test
     void breaksNoNodeWhileTheDiskIsFull() {
-        ChaosScenario plan = ScenarioFile.parse("""
+        ChaosScenario scenario = ScenarioFile.parse("""
             faults:
               - {action: kill-node, node: node-4, for: 10s}
               - {action: fill-disk, at: 5s, for: 10s}
@@ -152,7 +152,7 @@ class ScenarioCheckTest {
               - {action: kill-node, node: node-4, at: 15s}
             """.getBytes(StandardCharsets.UTF_8));
         String why = "no node and no database can be repaired while the disk is full";
-        assertThat(ScenarioCheck.problems(plan, SEPARATE_DISK, true))
+        assertThat(ScenarioCheck.problems(scenario, SEPARATE_DISK, true))
                 .containsExactly("faults[1]: " + why, "faults[2]: " + why);
     }
 }

@@ -23,7 +23,7 @@ class ScenarioFileTest {
 
     @Test
     void readsPodsNodesAndLinks() {
-        ChaosScenario plan = parse("""
+        ChaosScenario scenario = parse("""
             limits: {pods: 2}
             urls: ["http://10.96.0.9/"]
             faults:
@@ -31,18 +31,18 @@ class ScenarioFileTest {
               - {action: kill-node, at: 1m, for: 20s, node: node-2}
               - {action: cut-links, at: 2m, node: node-3, from: [node-1]}
             """);
-        assertThat(plan.nodes()).isEqualTo(1);
-        assertThat(plan.pods()).isEqualTo(2);
-        assertThat(plan.urls()).containsExactly(URI.create("http://10.96.0.9/"));
-        assertThat(plan.faults())
+        assertThat(scenario.nodes()).isEqualTo(1);
+        assertThat(scenario.pods()).isEqualTo(2);
+        assertThat(scenario.urls()).containsExactly(URI.create("http://10.96.0.9/"));
+        assertThat(scenario.faults())
                 .map(ScheduledFault::toString)
                 .containsExactly(
                         "delete-pods 2 in shop with app=web",
                         "kill-node node-2 for 20s",
                         "cut-links node-3 from node-1 for 30s");
-        assertThat(plan.faults().getFirst().pods()).contains(new PodTarget("shop", "app=web", 2));
-        assertThat(plan.faults().get(1).at()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(plan.faults().getLast().damage(List.of("node-1", "node-2", "node-3")))
+        assertThat(scenario.faults().getFirst().pods()).contains(new PodTarget("shop", "app=web", 2));
+        assertThat(scenario.faults().get(1).at()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(scenario.faults().getLast().damage(List.of("node-1", "node-2", "node-3")))
                 .containsExactly(Damage.loss("node-3", List.of("node-1")), Damage.loss("node-1", List.of("node-3")));
     }
 
@@ -58,10 +58,10 @@ class ScenarioFileTest {
         faults: [{action: kill-node, node: a, count: 2}]                  | faults[0].count: unknown field; known are action, at, for, node
         faults: [{action: kill-node, node: a, for: 10}]                   | faults[0].for: must be a duration as 30s: time: missing unit in duration "10"
         faults: [{action: delete-pods, namespace: a, count: 0}]           | faults[0].count: must be a whole number from 1 on, not 0
-        faults: [kill-node]                                               | faults[0] must have fields
+        faults: [kill-node]                                               | faults[0]: must be an object, not "kill-node"
         """)
-    void saysWhichFieldIsWrong(String plan, String message) {
-        assertThatThrownBy(() -> parse(plan))
+    void saysWhichFieldIsWrong(String scenario, String message) {
+        assertThatThrownBy(() -> parse(scenario))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(message);
     }

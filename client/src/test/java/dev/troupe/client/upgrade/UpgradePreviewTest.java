@@ -164,8 +164,8 @@ class UpgradePreviewTest {
     void podsThatTheRunningVersionWouldKillAreStoppedInOrder() {
         JsonNode nodes = Json.read("""
             {"items":[{"metadata":{"name":"old","annotations":{"troupe.dev/version":"0.1.0"}}},
-                      {"metadata":{"name":"new","annotations":{"troupe.dev/version":"0.1.0",
-                        "troupe.dev/honours-stop-after":"true"}}}]}""");
+                      {"metadata":{"name":"new","annotations":{"troupe.dev/version":"0.1.0"}},
+                        "status":{"declaredFeatures":["RestartAllContainersOnContainerExits"]}}]}""");
         String pod = """
             {"metadata":{"name":"%s","namespace":"shop","annotations":{"troupe.dev/exclusive":"true"},
               "ownerReferences":[{"controller":%s}]},"spec":{"nodeName":"%s"},"status":{"phase":"%s"}}""";

@@ -1,5 +1,7 @@
 package dev.troupe.cluster.lease;
 
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.api.Failures;
 import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.persistence.replication.JournalGroup;
@@ -25,8 +27,7 @@ import org.slf4j.LoggerFactory;
  * one connection with all requests to entities. Thread-safe.
  */
 public final class LeaseQuestions implements MemberReachability {
-    /** The role of the members that answer them. */
-    public static final String ROLE = "lease-questions";
+
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseQuestions.class);
     private static final Topic<Renewals, Agreement> TOPIC = new Topic<>("node-leases", Renewals.class, Agreement.class);
@@ -72,7 +73,7 @@ public final class LeaseQuestions implements MemberReachability {
 
     /** Whether all control nodes answer them. */
     boolean areUnderstood() {
-        return group != null && voters.allHave(ROLE);
+        return group != null && voters.allHave(ClusterFeature.LEASE_QUESTIONS);
     }
 
     private Agreement answer(Renewals renewals) {

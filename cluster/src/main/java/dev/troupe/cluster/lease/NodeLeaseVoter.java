@@ -49,7 +49,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     public record RenewWorker(String node, long number, ActorRef<Renewed> replyTo) implements Command {}
 
     /**
-     * As {@link RenewWorker}, for many. Only for members with {@link Voters#BATCH_ROLE}.
+     * As {@link RenewWorker}, for many. Only for members with the feature {@code LEASE_BATCHES}.
      *
      * @param slowerMillis for each worker, how much longer than usual it may wait before its next request
      */

@@ -1,5 +1,9 @@
 package dev.troupe.cluster.lease;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -26,8 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** Grants the {@link RestartGrace} before a restart ends leases, to nodes with pods that the watchdog would stop. */
 public final class RestartGraces {
-    /** The role of members that wait for a grace. Older versions would replace pods that still run. */
-    public static final String ROLE = "restart-grace";
+
 
     private static final Logger LOG = LoggerFactory.getLogger(RestartGraces.class);
 
@@ -62,7 +65,7 @@ public final class RestartGraces {
     }
 
     private CompletionStage<Void> grant(Set<String> nodes) {
-        if (!members().allMatch(member -> member.hasRole(ROLE))) {
+        if (!members().allMatch(member -> ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.RESTART_GRACE))) {
             LOG.info("no restart grace for the exclusive pods of {}: a control node runs an older version", nodes);
             return CompletableFuture.completedFuture(null);
         }

@@ -1,5 +1,9 @@
 package dev.troupe.cluster.lease;
 
+import dev.troupe.cluster.membership.MemberVersions;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -8,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the membership of the cluster means for the votes on leases. Thread-safe. */
 public final class Voters {
-    /** The role of members that read {@link NodeLeaseVoter.RenewWorkers}, and so wait longer for slow workers. */
-    public static final String BATCH_ROLE = "lease-batches";
+
 
     private static final String CONTROL_ROLE = "control";
 
@@ -46,17 +49,10 @@ public final class Voters {
     }
 
     boolean readBatches() {
-        return allHave(BATCH_ROLE);
+        return allHave(ClusterFeature.LEASE_BATCHES);
     }
 
-    boolean allHave(String role) {
-        for (Member member : cluster.state().getMembers()) {
-            if (!member.hasRole(role)) {
-                return false;
-            }
-        }
-        return true;
-    }
+boolean allHave(ClusterFeature feature) { return MemberVersions.lowest(cluster).has(feature); }
 
     /** A worker must not renew the lease of a member. */
     boolean isMember(String node) {

@@ -127,7 +127,7 @@ class WorkerRenewalsTest {
 
     @Test
     void aBatchRenewsAllWorkersThatNoMajorityHasFenced() {
-        try (ControlNode node = new ControlNode(3, Voters.BATCH_ROLE)) {
+        try (ControlNode node = new ControlNode(3, "lease-batches")) {
             node.votes.get(0).fence("fenced");
             node.votes.get(1).fence("fenced");
             node.votes.get(1).fence("doubted");
@@ -157,7 +157,7 @@ class WorkerRenewalsTest {
 
     @Test
     void theOnlyControlNodeAnswersAtOnceAndKeepsItsFences() {
-        try (ControlNode node = new ControlNode(1, Voters.BATCH_ROLE)) {
+        try (ControlNode node = new ControlNode(1, "lease-batches")) {
             assertThat(node.service.renew("w", Duration.ZERO)).isCompletedWithValue(new Renewal(LONG, SLOWER));
             node.votes.getFirst().fence("w");
             for (String refused : List.of("w", "c")) {

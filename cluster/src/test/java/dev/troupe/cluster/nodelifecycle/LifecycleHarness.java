@@ -1,5 +1,7 @@
 package dev.troupe.cluster.nodelifecycle;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -90,7 +92,7 @@ abstract class LifecycleHarness {
     static ObjectNode node(String name) {
         ObjectNode node = Builders.node(name).tree();
         node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0+troupe");
-        node.withObject("/metadata/annotations").put(ExclusivePods.NODE_ANNOTATION, "true");
+        ClusterVersion.NODE_FEATURES.forEach(node.withArray("/status/declaredFeatures")::add);
         return node;
     }
 

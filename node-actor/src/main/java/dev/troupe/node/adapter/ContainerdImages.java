@@ -5,7 +5,7 @@ import dev.troupe.host.process.Subprocess;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.ImageArchiveNormalizer;
 import dev.troupe.node.image.ImageContent;
-import dev.troupe.node.image.ImageName;
+import dev.troupe.api.ImageName;
 import dev.troupe.node.image.SmallImages;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.volume.ImageMounts;

@@ -1,5 +1,7 @@
 package dev.troupe.node.image;
 
+import dev.troupe.api.ImageName;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,5 +1,9 @@
 package dev.troupe.node.plan;
 
+import dev.troupe.api.ImageName;
+
+import dev.troupe.api.view.PodLifecycle;
+
 import dev.troupe.api.SystemPriorities;
 import dev.troupe.node.plan.image.ImageVolumes;
 import dev.troupe.protocol.time.DurationLimits;
@@ -23,7 +27,7 @@ public final class Pods {
     private Pods() {}
 
     public static boolean isSidecar(Container initContainer) {
-        return "Always".equals(initContainer.getRestartPolicy());
+        return PodLifecycle.isSidecar(initContainer.getRestartPolicy());
     }
 
     /** Init containers, containers and ephemeral containers, in the order in which they start. */
@@ -111,21 +115,10 @@ public final class Pods {
                 && !status.getContainerID().isEmpty();
     }
 
-    private static String restartPolicy(Pod pod) {
-        String policy = pod.getSpec().getRestartPolicy();
-        return policy == null ? "Always" : policy;
-    }
 
     /** Whether a container with this exit code is restarted: by its rules, else by its own policy, else by the pod's. */
     public static boolean restarts(Pod pod, Container container, int exitCode) {
-        if (RestartRules.match(container, exitCode)) {
-            return true;
-        }
-        return switch (container.getRestartPolicy() == null ? restartPolicy(pod) : container.getRestartPolicy()) {
-            case "Never" -> false;
-            case "OnFailure" -> exitCode != 0;
-            default -> true;
-        };
+        return PodLifecycle.restarts(RestartRules.of(container), container.getRestartPolicy(), pod.getSpec().getRestartPolicy(), exitCode);
     }
 
     public static boolean hasTerminalPhase(Pod pod) {
@@ -142,7 +135,7 @@ public final class Pods {
     }
 
     public static boolean isTerminal(@Nullable String phase) {
-        return "Succeeded".equals(phase) || "Failed".equals(phase);
+        return PodLifecycle.isFinished(phase);
     }
 
     public static int priority(Pod pod) {
@@ -184,4 +177,9 @@ public final class Pods {
     public static boolean isTrue(@Nullable Boolean value) {
         return Boolean.TRUE.equals(value);
     }
+
+public static String pullPolicy(Container container) {
+String policy = container.getImagePullPolicy();
+return policy == null || policy.isEmpty() ? ImageName.defaultPullPolicy(container.getImage()) : policy;
+}
 }

@@ -1,8 +1,11 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.node.plan.Pods;
+
+import dev.troupe.api.ImageName;
+
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoDuration;
-import dev.troupe.node.plan.image.ImageNames;
 import dev.troupe.node.plan.image.PullCredential;
 import dev.troupe.node.plan.image.PullSecrets;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;
@@ -54,15 +57,15 @@ final class ImageSteps {
     CompletionStage<Outcome> ensure(Pod pod, Container container, List<Secret> secrets, PodEvents events) {
         ContainerPlace place = ContainerPlace.of(pod, container.getName());
         String image = container.getImage() == null ? "" : container.getImage();
-        String fault = ImageNames.fault(image);
+        String fault = ImageName.fault(image);
         if (fault != null) {
             events.warning(place, "InspectFailed", fault);
             events.warning(place, "Failed", "Error: InvalidImageName");
             return CompletableFuture.completedFuture(new Outcome.ImageFailed("InvalidImageName", fault, false));
         }
-        String policy = ImageNames.policy(container);
+        String policy = Pods.pullPolicy(container);
         List<PullCredential> credentials = PullSecrets.forImage(image, secrets);
-        CompletionStage<Optional<ImageFacts>> status = runtime.imageStatus(ImageNames.withTag(image));
+        CompletionStage<Optional<ImageFacts>> status = runtime.imageStatus(ImageName.withTag(image));
         ImagePulls.Need need = pulls.need(pod.getMetadata().getUid(), container.getName(), image);
         return status.thenComposeAsync(
                         found -> {
@@ -136,7 +139,7 @@ final class ImageSteps {
 
     /** The runtime may finish a pull just as it is cancelled. Its image must not look like an imported one, open to all. */
     private void endCancelled(String image, Optional<ImageFacts> before) {
-        CompletableFuture.completedFuture(ImageNames.withTag(image))
+        CompletableFuture.completedFuture(ImageName.withTag(image))
                 .thenComposeAsync(
                         runtime::imageStatus,
                         CompletableFuture.delayedExecutor(CANCEL_SECONDS, TimeUnit.SECONDS, blocking))
@@ -164,7 +167,7 @@ final class ImageSteps {
         @Nullable PullCredential credential = from < credentials.size() ? credentials.get(from) : null;
         CompletionStage<Pulled> done = pulls.run(need, () -> {
                     started.set(clock.instant());
-                    return runtime.pullImage(ImageNames.withTag(image), credential == null ? null : credential.auth());
+                    return runtime.pullImage(ImageName.withTag(image), credential == null ? null : credential.auth());
                 })
                 .thenCompose(ref -> runtime.imageStatus(ref)
                         .exceptionally(failure -> {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.node.image.ImageName;
+import dev.troupe.api.ImageName;
 import dev.troupe.node.plan.image.ImageVerification;
 import dev.troupe.node.plan.image.PullCredential;
 import java.io.IOException;
@@ -40,12 +40,12 @@ public final class PulledImages {
     /** Whether a pod may use an image of the node without asking the registry again. */
     synchronized boolean isOpen(String image, String id, List<PullCredential> credentials) {
         JsonNode record = read(ofImage(id));
-        JsonNode access = record.path(ImageVerification.repository(image));
+        JsonNode access = record.path(ImageName.repository(image));
         // An image that was never pulled under this name was loaded from an archive; an id is not such a name.
         JsonNode pulls = image.startsWith(ID) ? record : access;
         boolean pulledHere = !pulls.isMissingNode()
                 // Older releases recorded a host like Registry/app as a part of Docker Hub.
-                || record.has("docker.io/" + ImageVerification.repository(image))
+                || record.has("docker.io/" + ImageName.repository(image))
                 || ImageName.spellings(image).stream().map(this::ofPull).anyMatch(Files::exists);
         if (!verification.isDemanded(image, pulledHere)) {
             return true;
@@ -90,7 +90,7 @@ public final class PulledImages {
     /** Records that an image comes from a registry, without giving anybody access to it. */
     synchronized void pulledByNobody(String image, String id) {
         ObjectNode record = read(ofImage(id)) instanceof ObjectNode object ? object : Json.object();
-        record.withObjectProperty(ImageVerification.repository(image));
+        record.withObjectProperty(ImageName.repository(image));
         write(ofImage(id), record);
     }
 
@@ -102,7 +102,7 @@ public final class PulledImages {
     private void remember(String image, String id, @Nullable PullCredential used) {
         ObjectNode before = read(ofImage(id)) instanceof ObjectNode object ? object : Json.object();
         ObjectNode record = before.deepCopy();
-        ObjectNode access = record.withObjectProperty(ImageVerification.repository(image));
+        ObjectNode access = record.withObjectProperty(ImageName.repository(image));
         if (used == null) {
             access.removeAll().put(EVERYBODY, true);
         } else if (!access.has(EVERYBODY)) {

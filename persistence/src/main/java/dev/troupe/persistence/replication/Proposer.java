@@ -1,5 +1,9 @@
 package dev.troupe.persistence.replication;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
+import java.util.function.Supplier;
+
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.persistence.journal.PendingRow;
@@ -33,6 +37,7 @@ final class Proposer {
 
     private final MemberFiles.MemberIdentity sender;
     private final BiFunction<byte[], Duration, CompletableFuture<?>> toLeader;
+private final Supplier<ClusterVersion> version;
     private final Duration timeout;
     private final Executor soon;
     private final Queue<Proposal> queue = new ArrayDeque<>();
@@ -43,25 +48,32 @@ final class Proposer {
     private record Proposal(
             long number, byte[] entry, List<List<PendingRow>> originals, CompletableFuture<AppliedEntry> applied) {}
 
-    /** @param toLeader completes when the entry is committed, and fails after the given time */
+    /**
+ * @param toLeader completes when the entry is committed, and fails after the given time
+ * @param version that all members have, and cannot go back from
+ */
     Proposer(
             MemberFiles.MemberIdentity sender,
             BiFunction<byte[], Duration, CompletableFuture<?>> toLeader,
-            TimeoutScale scale,
+            Supplier<ClusterVersion> version, TimeoutScale scale,
             MemberClock clock) {
         this.sender = sender;
+this.version = version;
         this.toLeader = toLeader;
         this.timeout = scale.millis(ANSWER_MILLIS);
         this.soon = clock.after(SOON_MILLIS);
     }
 
-    /** Completes on the applier's thread. Without a majority it waits; it fails only when the node stops. */
+    /** Completes on the applier's thread. Without a majority it waits; it fails only when the node stops, or the command is too new. */
     CompletableFuture<AppliedEntry> propose(LogCommand command) {
         return propose(command, List.of());
     }
 
     /** @param originals the rows of the command, with their objects */
     CompletableFuture<AppliedEntry> propose(LogCommand command, List<List<PendingRow>> originals) {
+if (!version.get().has(command.feature())) {
+return CompletableFuture.failedFuture(ApiException.unavailable("older control nodes cannot read the command " + command.getClass().getSimpleName() + "; upgrade all nodes, and run troupe upgrade finish", 0));
+}
         CompletableFuture<AppliedEntry> applied = new CompletableFuture<>();
         synchronized (this) {
             if (closed) {

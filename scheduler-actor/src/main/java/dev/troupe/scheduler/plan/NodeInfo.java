@@ -1,5 +1,7 @@
 package dev.troupe.scheduler.plan;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.object.StoredObject;
@@ -15,7 +17,7 @@ record NodeInfo(
         boolean unschedulable,
         List<Taint> taints,
         Map<String, String> labels,
-        List<String> declaredFeatures,
+        ClusterVersion version,
         long allocatableMillicores,
         long allocatableMemoryBytes,
         long allocatableEphemeralBytes,
@@ -32,7 +34,7 @@ record NodeInfo(
                 view.spec().unschedulable(),
                 view.spec().taints(),
                 node.header().labels(),
-                view.status().declaredFeatures(),
+                ClusterVersion.of(view),
                 allocatable.get(ResourceAmounts.CPU),
                 allocatable.get(ResourceAmounts.MEMORY),
                 allocatable.get(ResourceAmounts.EPHEMERAL_STORAGE),
@@ -46,7 +48,7 @@ record NodeInfo(
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
         }
-        if (!declaredFeatures.equals(before.declaredFeatures)) {
+        if (!version.equals(before.version)) {
             news.add(ClusterEvent.NODE_FEATURES);
         }
         if (!labels.equals(before.labels)) {

@@ -1,5 +1,7 @@
 package dev.troupe.scheduler.plan;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.select.Taint;
 import dev.troupe.protocol.object.StoredObject;
@@ -112,8 +114,8 @@ public final class NodeTable {
         return nodes[place].labels();
     }
 
-    public List<String> declaredFeatures(int place) {
-        return nodes[place].declaredFeatures();
+    public ClusterVersion version(int place) {
+        return nodes[place].version();
     }
 
     public List<HostPort> usedPorts(int place) {

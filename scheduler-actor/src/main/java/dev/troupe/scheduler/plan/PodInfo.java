@@ -1,5 +1,7 @@
 package dev.troupe.scheduler.plan;
 
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.NodeSelectorTerm;
@@ -7,7 +9,6 @@ import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
 import dev.troupe.api.view.AffinityView;
 import dev.troupe.api.view.ConditionView;
-import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.api.view.PodSpecView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeName the node to which it is bound, empty while it is pending
  * @param finished Succeeded or Failed: it uses no resources of its node any more
  * @param gated it has scheduling gates and must wait
- * @param needsFeatures it runs only on nodes with {@link DeclaredFeatures}
+ * @param neededFeature it runs only on nodes whose version has this
  * @param rank its priority
  * @param nodeSelector required labels of the node
  * @param requiredTerms required node affinity of which one term must match, null if the pod has none
@@ -41,7 +42,7 @@ public record PodInfo(
         String nodeName,
         boolean finished,
         boolean gated,
-        boolean needsFeatures,
+        ClusterFeature neededFeature,
         String schedulerName,
         PodPriority rank,
         PodRequests requests,
@@ -68,7 +69,7 @@ public record PodInfo(
                 object.header().nodeName(),
                 pod.status().isFinished(),
                 !spec.schedulingGates().isEmpty(),
-                DeclaredFeatures.areNeededBy(spec),
+                ClusterFeature.neededBy(spec),
                 scheduler.isEmpty() ? DEFAULT_SCHEDULER : scheduler,
                 PodPriority.of(pod),
                 PodRequests.of(pod, names),
@@ -124,7 +125,7 @@ public record PodInfo(
                 "",
                 finished,
                 gated,
-                needsFeatures,
+                neededFeature,
                 schedulerName,
                 rank,
                 requests,
@@ -146,7 +147,7 @@ public record PodInfo(
                 nodeName,
                 finished,
                 gated,
-                needsFeatures,
+                neededFeature,
                 schedulerName,
                 rank,
                 requests,

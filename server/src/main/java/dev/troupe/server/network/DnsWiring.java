@@ -1,10 +1,12 @@
 package dev.troupe.server.network;
 
+import dev.troupe.controllermanager.NetworkSwitches;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LoopbackAddress;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.dns.DnsSettings;

@@ -8,7 +8,7 @@ import dev.troupe.api.IpRanges;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.LinkAnnouncer;
 import dev.troupe.service.adapter.NftCommand;

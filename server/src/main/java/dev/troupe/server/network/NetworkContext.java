@@ -1,5 +1,7 @@
 package dev.troupe.server.network;
 
+import dev.troupe.controllermanager.NetworkSwitches;
+
 import com.typesafe.config.Config;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.protocol.controller.EventRecorder;

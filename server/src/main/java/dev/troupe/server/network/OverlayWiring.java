@@ -1,5 +1,7 @@
 package dev.troupe.server.network;
 
+import dev.troupe.controllermanager.NetworkSwitches;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;

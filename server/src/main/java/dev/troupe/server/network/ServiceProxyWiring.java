@@ -1,5 +1,7 @@
 package dev.troupe.server.network;
 
+import dev.troupe.controllermanager.NetworkSwitches;
+
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
@@ -9,7 +11,7 @@ import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.network.NodeFamily;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.EndpointDrainTracker;
 import dev.troupe.service.FirewallExceptionKeeper;
 import dev.troupe.service.MachineAccessKeeper;

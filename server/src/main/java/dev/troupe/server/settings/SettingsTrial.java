@@ -1,5 +1,7 @@
 package dev.troupe.server.settings;
 
+import dev.troupe.controllermanager.ServiceNetworkConfig;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.apiserver.ApiServerSettings;
@@ -15,7 +17,7 @@ import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.server.logging.NodeLogEncoder;
-import dev.troupe.server.network.NetworkSwitches;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.server.network.PluginWiring;
 import dev.troupe.server.tracing.TracingSettings;
 import dev.troupe.service.ingress.IngressSettings;

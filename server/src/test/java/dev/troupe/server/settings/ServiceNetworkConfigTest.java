@@ -1,5 +1,7 @@
 package dev.troupe.server.settings;
 
+import dev.troupe.controllermanager.ServiceNetworkConfig;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;

@@ -1,5 +1,9 @@
 package dev.troupe.simulation.copy;
 
+import dev.troupe.controllermanager.SingletonTable;
+
+import dev.troupe.controllermanager.SingletonSpec;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.admission.dynamic.HookTable;
@@ -97,7 +101,7 @@ public final class ClusterCopy implements AutoCloseable {
 
         actors.tell(
                 new CopyControllers.Start(QuotaLedger.create(context, kinds, () -> Instant.EPOCH), quotas::connect));
-        CopyControlPlane.singletons(config, kinds).values().forEach(singleton -> start(singleton.apply(context)));
+        SingletonTable.ofCopy(config, kinds, SingletonSpec.Scope.PLANS).forEach(singleton -> start(singleton.behavior().apply(context)));
         parts.controllers().apply(kinds).forEach(this::startControllers);
         for (String resource : List.of(Resources.PODS, Resources.PERSISTENT_VOLUME_CLAIMS, Resources.NODES)) {
             feed.subscribe(FeedFilter.of(resource), feed.head(), this::changed);

@@ -33,24 +33,6 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class CopyControlPlane {
     private CopyControlPlane() {}
 
-    /** The controllers that run once in a cluster and act on workloads, by their names. */
-    public static Map<String, Function<Controller.Context, Behavior<?>>> singletons(Config config, Kinds kinds) {
-        Map<String, Function<Controller.Context, Behavior<?>>> all = new LinkedHashMap<>();
-        all.put("scheduler", context -> Scheduler.create(SchedulerSettings.from(config), context));
-        all.put("taint-eviction", TaintEviction::create);
-        all.put("garbage-collector", context -> GarbageCollector.create(context, kinds));
-        all.put("custom-resource-definitions", DefinitionController::create);
-        all.put("job-pod-finalizers", OrphanedJobPods::create);
-        all.put("persistent-volume-binder", PersistentVolumeBinder::create);
-        all.put("ephemeral-volume", EphemeralVolumeController::create);
-        all.put("volume-protection", VolumeProtection::create);
-        all.put("resource-claims", ResourceClaimController::create);
-        all.put("device-taint-eviction", DeviceTaintEviction::create);
-        all.put(
-                "endpoints-controller",
-                context -> EndpointsController.create(config.getInt("troupe.api.port"), context));
-        return all;
-    }
 
     /** Puts admission and disruption budgets before a client that charges quotas. */
     public static ObjectClient admitted(

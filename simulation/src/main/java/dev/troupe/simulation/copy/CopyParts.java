@@ -1,5 +1,19 @@
 package dev.troupe.simulation.copy;
 
+import dev.troupe.controllermanager.KindRegistry;
+
+import dev.troupe.protocol.metrics.MetricAdapters;
+
+import java.util.concurrent.CompletableFuture;
+
+import dev.troupe.protocol.metrics.ResourceMetrics;
+
+import dev.troupe.controllermanager.ServiceNetworkConfig;
+
+import dev.troupe.api.StopAfter;
+
+import dev.troupe.authorization.Authorizer;
+
 import com.typesafe.config.Config;
 import dev.troupe.admission.CopyHooks;
 import dev.troupe.api.Kinds;
@@ -33,4 +47,31 @@ public record CopyParts(
         /** @param context through which addresses and ports are allocated */
         Map<String, ResourceStrategy> of(Supplier<Controller.Context> context, RbacIndex roles);
     }
+
+/** With the same strategies and controllers as a real cluster has. */
+    public static CopyParts of(
+            Config config,
+            ChangeFeed feed,
+            Kinds kinds,
+            Authorizer authorizer,
+            StopAfter stopAfter,
+            InstantSource clock) {
+        ServiceNetworkConfig ranges = ServiceNetworkConfig.from(config);
+        ResourceMetrics none =
+                _ -> CompletableFuture.failedFuture(new IllegalStateException("a copy measures nothing"));
+        MetricAdapters noAdapters =
+                (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("a copy asks no adapters"));
+        return new CopyParts(
+                feed,
+                kinds,
+                new CopyHooks(feed, authorizer),
+                config,
+                (context, roles) -> KindRegistry.strategies(
+                        () -> ranges.allocator(context),
+                        ranges.clusterIps(() -> context.get().feed()),
+                        roles),
+                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter),
+                clock);
+    }
+
 }

@@ -1,5 +1,7 @@
 package dev.troupe.workload.plan;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.core.io.NumberInput;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ConditionView;
@@ -102,7 +104,7 @@ public record PodSummary(
 
     /** Whether its containers have terminated and will not restart. */
     public boolean finished() {
-        return phase.equals("Succeeded") || phase.equals("Failed");
+        return PodLifecycle.isFinished(phase);
     }
 
     /** The time until the next of these ready pods becomes available; null if there is none. */

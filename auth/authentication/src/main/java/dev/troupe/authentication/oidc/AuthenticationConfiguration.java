@@ -1,5 +1,7 @@
 package dev.troupe.authentication.oidc;
 
+import dev.troupe.api.ConfigTree;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.FieldError;
@@ -39,7 +41,7 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
         }
         List<FieldError> errors = new ArrayList<>();
         AuthenticationConfiguration read =
-                read(new Section("", tree, errors, Set.of("apiVersion", "kind", "jwt", "anonymous")), ownIssuer);
+                read(new ConfigTree("", tree, errors::add).allow(Set.of("apiVersion", "kind", "jwt", "anonymous")), ownIssuer);
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(
                     errors.stream().map(FieldError::message).collect(Collectors.joining("; ")));
@@ -47,14 +49,14 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
         return read;
     }
 
-    private static AuthenticationConfiguration read(Section file, String ownIssuer) {
+    private static AuthenticationConfiguration read(ConfigTree file, String ownIssuer) {
         if (!VERSIONS.contains(file.text("apiVersion"))) {
             file.invalid("apiVersion", file.text("apiVersion"), "must be apiserver.config.k8s.io/v1");
         }
         if (!file.text("kind").equals(KIND)) {
             file.invalid("kind", file.text("kind"), "must be " + KIND);
         }
-        List<Section> sections =
+        List<ConfigTree> sections =
                 file.children("jwt", Set.of("issuer", "claimValidationRules", "claimMappings", "userValidationRules"));
         if (sections.size() > MOST_ISSUERS) {
             file.invalid("jwt", Integer.toString(sections.size()), "at most " + MOST_ISSUERS + " issuers");
@@ -63,8 +65,8 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
         List<Jwt> all = new ArrayList<>();
         Set<String> urls = new HashSet<>();
         Set<String> discoveries = new HashSet<>();
-        for (Section section : sections) {
-            Section issuer = section.child("issuer", IssuerRules.FIELDS);
+        for (ConfigTree section : sections) {
+            ConfigTree issuer = section.child("issuer", IssuerRules.FIELDS);
             Jwt jwt = new Jwt(IssuerRules.read(issuer, ownIssuer), new MappingRules().read(section));
             if (!urls.add(jwt.issuer().url())) {
                 issuer.duplicate("url", jwt.issuer().url());
@@ -76,13 +78,13 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
         return new AuthenticationConfiguration(List.copyOf(all), anonymous(file));
     }
 
-    private static AnonymousAccess anonymous(Section file) {
+    private static AnonymousAccess anonymous(ConfigTree file) {
         if (!file.has("anonymous")) {
             return AnonymousAccess.EVERYWHERE;
         }
-        Section section = file.child("anonymous", Set.of("enabled", "conditions"));
+        ConfigTree section = file.child("anonymous", Set.of("enabled", "conditions"));
         Set<String> paths = new HashSet<>();
-        for (Section condition : section.children("conditions", Set.of("path"))) {
+        for (ConfigTree condition : section.children("conditions", Set.of("path"))) {
             String path = condition.text("path");
             if (path.isEmpty()) {
                 condition.required("path", "");

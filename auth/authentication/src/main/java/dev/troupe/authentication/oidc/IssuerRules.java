@@ -1,5 +1,7 @@
 package dev.troupe.authentication.oidc;
 
+import dev.troupe.api.ConfigTree;
+
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoUrl;
 import java.io.ByteArrayInputStream;
@@ -21,7 +23,7 @@ final class IssuerRules {
     private IssuerRules() {}
 
     /** @param ownIssuer the issuer of the cluster's service accounts */
-    static Issuer read(Section section, String ownIssuer) {
+    static Issuer read(ConfigTree section, String ownIssuer) {
         String url = section.text("url");
         if (url.isEmpty()) {
             section.required("url", "");
@@ -52,7 +54,7 @@ final class IssuerRules {
         return url.replaceAll("/+$", "");
     }
 
-    private static void checkUrl(Section section, String field, String url) {
+    private static void checkUrl(ConfigTree section, String field, String url) {
         try {
             GoUrl parts = GoUrl.parse(url);
             if (!url.startsWith("https://") || parts.hostname().isEmpty()) {
@@ -71,7 +73,7 @@ final class IssuerRules {
         }
     }
 
-    private static List<X509Certificate> authorities(Section section) {
+    private static List<X509Certificate> authorities(ConfigTree section) {
         String pem = section.text("certificateAuthority");
         if (pem.isEmpty()) {
             return List.of();
@@ -92,7 +94,7 @@ final class IssuerRules {
         }
     }
 
-    private static Set<String> audiences(Section section) {
+    private static Set<String> audiences(ConfigTree section) {
         List<String> audiences = section.texts("audiences");
         if (audiences.isEmpty()) {
             section.required("audiences", "at least one");

@@ -1,5 +1,7 @@
 package dev.troupe.authentication.oidc;
 
+import dev.troupe.api.ConfigTree;
+
 import dev.troupe.api.Failures;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,11 +28,11 @@ final class MappingRules {
     private boolean checksEmail;
 
     /** @param jwt an element of {@code jwt} */
-    UserMapping read(Section jwt) {
+    UserMapping read(ConfigTree jwt) {
         Map<String, String> required = new LinkedHashMap<>();
         List<UserMapping.Rule> claimRules = claimRules(jwt, required);
-        Section mappings = jwt.child("claimMappings", MAPPINGS);
-        Section username = mappings.child("username", PREFIXED);
+        ConfigTree mappings = jwt.child("claimMappings", MAPPINGS);
+        ConfigTree username = mappings.child("username", PREFIXED);
         ClaimMapping name = prefixed(username);
         if (name instanceof ClaimMapping.None && !username.has(EXPRESSION)) {
             username.required("", "claim or expression");
@@ -42,10 +44,10 @@ final class MappingRules {
         return new UserMapping(name, groups, uid, extra, required, claimRules, userRules(jwt));
     }
 
-    private List<UserMapping.Rule> claimRules(Section jwt, Map<String, String> required) {
+    private List<UserMapping.Rule> claimRules(ConfigTree jwt, Map<String, String> required) {
         List<UserMapping.Rule> rules = new ArrayList<>();
         Set<String> expressions = new HashSet<>();
-        for (Section rule :
+        for (ConfigTree rule :
                 jwt.children("claimValidationRules", Set.of(CLAIM, "requiredValue", EXPRESSION, "message"))) {
             String claim = rule.text(CLAIM);
             boolean computed = !rule.text(EXPRESSION).isEmpty();
@@ -69,10 +71,10 @@ final class MappingRules {
         return rules;
     }
 
-    private static List<UserMapping.Rule> userRules(Section jwt) {
+    private static List<UserMapping.Rule> userRules(ConfigTree jwt) {
         List<UserMapping.Rule> rules = new ArrayList<>();
         Set<String> expressions = new HashSet<>();
-        for (Section rule : jwt.children("userValidationRules", Set.of(EXPRESSION, "message"))) {
+        for (ConfigTree rule : jwt.children("userValidationRules", Set.of(EXPRESSION, "message"))) {
             if (rule.text(EXPRESSION).isEmpty()) {
                 rule.required(EXPRESSION, "");
                 continue;
@@ -82,7 +84,7 @@ final class MappingRules {
         return rules;
     }
 
-    private static void rule(Section rule, String variable, Set<String> known, List<UserMapping.Rule> rules) {
+    private static void rule(ConfigTree rule, String variable, Set<String> known, List<UserMapping.Rule> rules) {
         String text = rule.text(EXPRESSION);
         if (!known.add(text)) {
             rule.duplicate(EXPRESSION, text);
@@ -101,7 +103,7 @@ final class MappingRules {
         rules.add(new UserMapping.Rule(expression, rule.text("message")));
     }
 
-    private static ClaimMapping prefixed(Section section) {
+    private static ClaimMapping prefixed(ConfigTree section) {
         String prefix = section.optionalText("prefix");
         if (!section.text(CLAIM).isEmpty() && prefix == null) {
             section.required("prefix", "may be the empty string");
@@ -112,7 +114,7 @@ final class MappingRules {
         return mapping(section, prefix == null ? "" : prefix);
     }
 
-    private static ClaimMapping mapping(Section section, String prefix) {
+    private static ClaimMapping mapping(ConfigTree section, String prefix) {
         String claim = section.text(CLAIM);
         if (section.text(EXPRESSION).isEmpty()) {
             return claim.isEmpty() ? new ClaimMapping.None() : new ClaimMapping.Claim(claim, prefix);
@@ -124,10 +126,10 @@ final class MappingRules {
         return expression == null ? new ClaimMapping.None() : new ClaimMapping.Computed(expression);
     }
 
-    private Map<String, ClaimExpression> extra(Section mappings) {
+    private Map<String, ClaimExpression> extra(ConfigTree mappings) {
         Map<String, ClaimExpression> extra = new HashMap<>();
         Set<String> keys = new HashSet<>();
-        for (Section entry : mappings.children("extra", Set.of("key", "valueExpression"))) {
+        for (ConfigTree entry : mappings.children("extra", Set.of("key", "valueExpression"))) {
             String key = entry.text("key");
             if (!key.equals(key.toLowerCase(Locale.ROOT))) {
                 entry.invalid("key", key, "must be lower case");
@@ -152,7 +154,7 @@ final class MappingRules {
         return extra;
     }
 
-    private static @Nullable ClaimExpression compile(Section section, String field, String variable) {
+    private static @Nullable ClaimExpression compile(ConfigTree section, String field, String variable) {
         String text = section.text(field);
         try {
             return ClaimExpression.of(variable, text);
@@ -167,7 +169,7 @@ final class MappingRules {
     }
 
     /** Kubernetes' rule: an address that the issuer has not verified must not become a name by accident. */
-    private void checkEmail(Section username, ClaimMapping name) {
+    private void checkEmail(ConfigTree username, ClaimMapping name) {
         if (name instanceof ClaimMapping.Computed(ClaimExpression expression)) {
             notice(expression);
             if (expression.fields().contains(UserMapping.EMAIL) && !checksEmail) {

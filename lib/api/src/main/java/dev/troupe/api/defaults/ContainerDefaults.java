@@ -1,5 +1,7 @@
 package dev.troupe.api.defaults;
 
+import dev.troupe.api.ImageName;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 
@@ -36,7 +38,7 @@ final class ContainerDefaults {
 
     /** {@code Always} for an image with the tag {@code latest}, explicit or by default. */
     static String pullPolicy(String image) {
-        return ImageTags.isLatest(image) ? "Always" : "IfNotPresent";
+        return ImageName.defaultPullPolicy(image);
     }
 
     /** Sets the API version of a downward {@code fieldRef}. */

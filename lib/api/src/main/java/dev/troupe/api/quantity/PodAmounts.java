@@ -1,5 +1,7 @@
 package dev.troupe.api.quantity;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ public final class PodAmounts {
         }
         List<ContainerSum.Init<Map<String, Quantity>>> inits = new ArrayList<>();
         for (JsonNode container : spec.path("initContainers")) {
-            boolean sidecar = container.path("restartPolicy").asText().equals("Always");
+            boolean sidecar = PodLifecycle.isSidecar(container.path("restartPolicy").asText());
             inits.add(new ContainerSum.Init<>(sidecar, amounts(container, side)));
         }
         return sum(containers, inits);

@@ -18,38 +18,30 @@ public final class ContainerView {
 
     /** Of an init container: whether it keeps running beside the containers. */
     public boolean isSidecar() {
-        return Json.text(tree, "restartPolicy").equals("Always");
+        return PodLifecycle.isSidecar(Json.text(tree, "restartPolicy"));
     }
 
-    /** Whether it runs again after this exit code: by its rules, else by its own policy, else by the pod's. */
-    public boolean restartsAfter(int exitCode, String podPolicy) {
-        for (JsonNode rule : tree.path("restartPolicyRules")) {
-            JsonNode codes = rule.path("exitCodes");
-            boolean listed = codes.path("values").valueStream().anyMatch(code -> code.asInt() == exitCode);
-            if (listed == Json.text(codes, "operator").equals("In")) {
-                return true;
-            }
-        }
-        String own = Json.text(tree, "restartPolicy");
-        String policy = own.isEmpty() ? podPolicy : own;
-        return !policy.equals("Never") && (exitCode != 0 || !policy.equals("OnFailure"));
-    }
+/** Whether it runs again after this exit code. */
+public boolean restartsAfter(int exitCode, String podPolicy) {
+return PodLifecycle.restarts(restartRules(), Json.text(tree, "restartPolicy"), podPolicy, exitCode);
+}
 
-    boolean hasRestartPolicy() {
+private List<PodLifecycle.RestartRule> restartRules() {
+return ViewFields.list(tree.path("restartPolicyRules"), rule -> new PodLifecycle.RestartRule(Json.text(rule, "action"), Json.text(rule.path("exitCodes"), "operator"), ViewFields.list(rule.path("exitCodes").path("values"), JsonNode::asInt)));
+}
+
+    public boolean hasRestartPolicy() {
         return !Json.text(tree, "restartPolicy").isEmpty();
     }
 
-    boolean hasVariablesFromFiles() {
+    public boolean hasVariablesFromFiles() {
         return tree.path("env")
                 .valueStream()
                 .anyMatch(variable -> variable.path("valueFrom").has("fileKeyRef"));
     }
 
     /** Whether one of its rules restarts all containers of the pod. */
-    public boolean canRestartAll() {
-        return tree.path("restartPolicyRules")
-                .valueStream()
-                .anyMatch(rule -> Json.text(rule, "action").equals("RestartAllContainers"));
+    public boolean canRestartAll() {return PodLifecycle.canRestartAll(restartRules());
     }
 
     public List<ContainerPortView> ports() {

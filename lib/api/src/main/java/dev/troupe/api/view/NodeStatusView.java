@@ -68,7 +68,6 @@ public final class NodeStatusView {
         return Json.text(tree.path("nodeInfo"), "kubeletVersion");
     }
 
-    /** See {@link DeclaredFeatures}. */
     public List<String> declaredFeatures() {
         return ViewFields.list(tree.path("declaredFeatures"), JsonNode::asText);
     }

@@ -25,7 +25,7 @@ public final class PodStatusView {
     /** Whether the phase is Succeeded or Failed: no container will start again. */
     public boolean isFinished() {
         String phase = phase();
-        return phase.equals("Succeeded") || phase.equals("Failed");
+        return PodLifecycle.isFinished(phase);
     }
 
     public String reason() {

@@ -1,5 +1,7 @@
 package dev.troupe.engine.pod;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -50,7 +52,7 @@ public final class PodStrategy implements ResourceStrategy {
     @Override
     public long graceSeconds(ObjectNode pod, @Nullable Long requested) {
         String phase = pod.path("status").path("phase").asText("");
-        if (Json.text(pod.path("spec"), "nodeName").isEmpty() || phase.equals("Succeeded") || phase.equals("Failed")) {
+        if (Json.text(pod.path("spec"), "nodeName").isEmpty() || PodLifecycle.isFinished(phase)) {
             return 0;
         }
         long seconds = requested != null

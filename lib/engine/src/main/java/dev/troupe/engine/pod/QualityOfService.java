@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/">Pod Quality of Service Classes</a>
  */
-enum QualityOfService {
+public enum QualityOfService {
     GUARANTEED("Guaranteed"),
     BURSTABLE("Burstable"),
     BEST_EFFORT("BestEffort");
@@ -28,12 +28,12 @@ enum QualityOfService {
     }
 
     /** The name of the class in the API. */
-    String title() {
+    public String title() {
         return title;
     }
 
     /** The class of a pod with this spec. Resources of the pod itself replace those of its containers. */
-    static QualityOfService of(JsonNode spec) {
+    public static QualityOfService of(JsonNode spec) {
         if (spec.path("resources").isObject()) {
             return ofWhole(withDefaults(spec).path("resources"));
         }

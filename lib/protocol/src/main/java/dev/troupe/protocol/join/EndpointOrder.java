@@ -24,8 +24,6 @@ public record EndpointOrder(
     public static final ResourceKey CONFIG_MAP =
             new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-endpoint");
 
-    /** The annotation of a Node whose version of Troupe executes these orders. */
-    public static final String SUPPORT_ANNOTATION = "troupe.dev/follows-endpoint";
 
     public static final String ORDERED = "ordered";
 

@@ -1,5 +1,9 @@
 package dev.troupe.protocol.pod;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
@@ -27,8 +31,6 @@ public final class ExclusivePods {
     /** The setting with the time for the pods that Troupe marks. */
     public static final String DEFAULT_SETTING = "troupe.default-stop-after";
 
-    /** The annotation of a Node whose agent knows {@link StopAfter#ANNOTATION}. Older ones know only {@link #ANNOTATION}. */
-    public static final String NODE_ANNOTATION = "troupe.dev/honours-stop-after";
 
     private ExclusivePods() {}
 
@@ -57,7 +59,7 @@ public final class ExclusivePods {
         boolean understood = pod.metadata().annotation(ANNOTATION).equals("true")
                 || feed.find(ResourceKey.clusterScoped(
                                 Resources.NODES, pod.header().nodeName()))
-                        .filter(node -> node.metadata().annotations().containsKey(NODE_ANNOTATION))
+                        .filter(node -> ClusterVersion.of(node.asNode()).has(ClusterFeature.STOP_AFTER))
                         .isPresent();
         return askedTime(pod.view()).filter(time -> understood && PodMobility.of(pod, feed) == PodMobility.MOVABLE);
     }

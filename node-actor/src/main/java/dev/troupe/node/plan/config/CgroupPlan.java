@@ -1,5 +1,9 @@
 package dev.troupe.node.plan.config;
 
+import dev.troupe.api.Json;
+
+import dev.troupe.engine.pod.QualityOfService;
+
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.OomVictims;
@@ -31,40 +35,9 @@ public final class CgroupPlan {
         if (known != null && !known.isEmpty()) {
             return known;
         }
-        ResourceRequirements whole = pod.getSpec().getResources();
-        if (whole != null && (!isEmpty(whole.getRequests()) || !isEmpty(whole.getLimits()))) {
-            return isGuaranteed(pod) ? "Guaranteed" : "Burstable";
-        }
-        boolean any = false;
-        boolean guaranteed = true;
-        for (Container container : Pods.allContainers(pod)) {
-            for (String resource : new String[] {Quantities.CPU, Quantities.MEMORY}) {
-                long request = Quantities.units(resource, Quantities.request(container, resource));
-                long limit = Quantities.units(resource, Quantities.limit(container, resource));
-                any |= request > 0 || limit > 0;
-                guaranteed &= limit > 0 && request == limit;
-            }
-        }
-        if (!any) {
-            return "BestEffort";
-        }
-        return guaranteed ? "Guaranteed" : "Burstable";
+        return QualityOfService.of(Json.toTree(pod.getSpec())).title();
     }
 
-    /** By the pod-level resources. */
-    private static boolean isGuaranteed(Pod pod) {
-        for (String resource : new String[] {Quantities.CPU, Quantities.MEMORY}) {
-            long limit = Quantities.podLimit(pod, resource);
-            if (limit == 0 || limit != Quantities.podRequest(pod, resource)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean isEmpty(@Nullable Map<String, Quantity> amounts) {
-        return amounts == null || amounts.isEmpty();
-    }
 
     /**
      * The pod's control group.

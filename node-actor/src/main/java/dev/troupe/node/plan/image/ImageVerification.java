@@ -1,7 +1,7 @@
 package dev.troupe.node.plan.image;
 
 import com.typesafe.config.Config;
-import dev.troupe.node.image.ImageName;
+import dev.troupe.api.ImageName;
 import java.util.List;
 import java.util.Locale;
 
@@ -40,7 +40,7 @@ public record ImageVerification(Policy policy, List<String> allowlist) {
             case NEVER_VERIFY -> false;
             case NEVER_VERIFY_PRELOADED_IMAGES -> pulledHere;
             case NEVER_VERIFY_ALLOWLISTED_IMAGES -> {
-                String name = repository(image);
+                String name = ImageName.repository(image);
                 yield allowlist.stream().noneMatch(entry -> covers(entry, name));
             }
             case ALWAYS_VERIFY -> true;
@@ -56,11 +56,4 @@ public record ImageVerification(Policy policy, List<String> allowlist) {
         return repository.startsWith(below.substring(0, below.length() - "*/*".length()));
     }
 
-    /** The full name without tag and digest. */
-    public static String repository(String image) {
-        String full = ImageName.full(image);
-        String untagged = full.contains("@") ? full.substring(0, full.indexOf('@')) : full;
-        int colon = untagged.lastIndexOf(':');
-        return colon > untagged.lastIndexOf('/') ? untagged.substring(0, colon) : untagged;
-    }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.node.plan.image;
 
-import dev.troupe.node.image.ImageName;
+import dev.troupe.api.ImageName;
 import dev.troupe.node.port.ContainerSummary;
 import java.util.Collection;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ public final class ImagesInUse {
             used.add(container.image());
         }
         for (String image : wanted) {
-            if (ImageNames.fault(image) == null) {
+            if (ImageName.fault(image) == null) {
                 used.add(ImageName.stored(image));
             }
         }

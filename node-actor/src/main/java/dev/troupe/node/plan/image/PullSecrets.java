@@ -1,5 +1,7 @@
 package dev.troupe.node.plan.image;
 
+import dev.troupe.api.ImageName;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.Failures;
@@ -36,7 +38,7 @@ public final class PullSecrets {
      * the secrets. Invalid secrets are ignored.
      */
     public static List<PullCredential> forImage(String image, Collection<Secret> secrets) {
-        String repository = ImageVerification.repository(image);
+        String repository = ImageName.repository(image);
         List<PullCredential> found = matching(secrets, key -> fits(key, repository));
         return found.isEmpty() && repository.startsWith("docker.io/")
                 ? matching(secrets, key -> fitsInAnotherSpelling(key, repository))

@@ -1,5 +1,7 @@
 package dev.troupe.node.plan.node;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
 import static dev.troupe.api.quantity.Quantity.canonical;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,7 +11,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
-import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.NetworkNotReady;
 import dev.troupe.node.port.RuntimeStatus;
@@ -110,7 +111,7 @@ public final class NodeStatusPlan {
             }
         });
         status.set("conditions", conditions(facts, current.path("conditions"), now));
-        status.putArray("declaredFeatures").add(DeclaredFeatures.RESTART_ALL_CONTAINERS);
+        ClusterVersion.NODE_FEATURES.forEach(status.putArray("declaredFeatures")::add);
         ObjectNode endpoints = status.putObject("daemonEndpoints");
         if (facts.endpointPort() > 0) {
             endpoints.putObject("kubeletEndpoint").put("Port", facts.endpointPort());

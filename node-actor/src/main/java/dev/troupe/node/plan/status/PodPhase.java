@@ -89,9 +89,6 @@ final class PodPhase {
         return false;
     }
 
-    static boolean isTerminal(String phase) {
-        return phase.equals("Succeeded") || phase.equals("Failed");
-    }
 
     static String of(JsonNode status) {
         return Json.text(status, "phase");

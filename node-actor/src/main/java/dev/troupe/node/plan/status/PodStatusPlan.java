@@ -1,5 +1,7 @@
 package dev.troupe.node.plan.status;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -73,7 +75,7 @@ public final class PodStatusPlan {
         ArrayNode ordinary = containers.ordinary();
         String coming = phase(pod, current, workerState, init, ordinary, running);
         String phase = shown(coming, PodPhase.of(current), observed, workerState);
-        boolean sandboxReady = observed.readySandbox().isPresent() && !PodPhase.isTerminal(phase);
+        boolean sandboxReady = observed.readySandbox().isPresent() && !PodLifecycle.isFinished(phase);
         status.put("phase", phase);
         reason(current, workerState, status);
         PodConditions conditions = new PodConditions(pod, current.path("conditions"), now);
@@ -120,7 +122,7 @@ public final class PodStatusPlan {
             ArrayNode ordinary,
             boolean running) {
         String before = PodPhase.of(current);
-        if (PodPhase.isTerminal(before)) {
+        if (PodLifecycle.isFinished(before)) {
             return before;
         }
         if (workerState.ended() != null) {
@@ -137,7 +139,7 @@ public final class PodStatusPlan {
      */
     private static String shown(String coming, String before, ObservedPodState observed, PodWorkerState workerState) {
         boolean runs = observed.anyRunning() || workerState.isMaking();
-        if (!runs || !PodPhase.isTerminal(coming) || PodPhase.isTerminal(before)) {
+        if (!runs || !PodLifecycle.isFinished(coming) || PodLifecycle.isFinished(before)) {
             return coming;
         }
         return before.isEmpty() ? "Pending" : before;
@@ -153,10 +155,10 @@ public final class PodStatusPlan {
     }
 
     private static void reason(JsonNode current, PodWorkerState workerState, ObjectNode status) {
-        if (workerState.ended() != null && PodPhase.isTerminal(PodPhase.of(status))) {
+        if (workerState.ended() != null && PodLifecycle.isFinished(PodPhase.of(status))) {
             status.put("reason", workerState.ended().reason())
                     .put("message", workerState.ended().message());
-        } else if (PodPhase.isTerminal(PodPhase.of(current))) {
+        } else if (PodLifecycle.isFinished(PodPhase.of(current))) {
             copy(current, status, "reason");
             copy(current, status, "message");
         }

@@ -1,5 +1,7 @@
 package dev.troupe.node.plan.status;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -56,7 +58,7 @@ public final class ResourceHealth {
 
     /** Whether {@code status} has a final phase that the API does not have yet. */
     public static boolean finishes(JsonNode current, ObjectNode status) {
-        return PodPhase.isTerminal(PodPhase.of(status)) && !PodPhase.isTerminal(PodPhase.of(current));
+        return PodLifecycle.isFinished(PodPhase.of(status)) && !PodLifecycle.isFinished(PodPhase.of(current));
     }
 
     /** Takes a final phase back: it would let the cluster give to other pods what this one still holds. */

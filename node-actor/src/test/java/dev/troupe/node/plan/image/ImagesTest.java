@@ -1,5 +1,9 @@
 package dev.troupe.node.plan.image;
 
+import dev.troupe.node.plan.Pods;
+
+import dev.troupe.api.ImageName;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.node.plan.BackOffEntry;
@@ -31,18 +35,18 @@ class ImagesTest {
                 "a@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
             })
     void acceptsImageNames(String name) {
-        assertThat(ImageNames.fault(name)).isNull();
+        assertThat(ImageName.fault(name)).isNull();
     }
 
     @Test
     void saysWhatIsWrongWithAName() {
-        assertThat(ImageNames.fault("BusyBox"))
+        assertThat(ImageName.fault("BusyBox"))
                 .isEqualTo("Failed to apply default image tag \"BusyBox\": couldn't parse image name \"BusyBox\":"
                         + " invalid reference format: repository name (library/BusyBox) must be lowercase");
-        assertThat(ImageNames.fault("a b"))
+        assertThat(ImageName.fault("a b"))
                 .isEqualTo("Failed to apply default image tag \"a b\": couldn't parse image name \"a b\":"
                         + " invalid reference format");
-        assertThat(ImageNames.fault("")).isNotNull();
+        assertThat(ImageName.fault("")).isNotNull();
     }
 
     @Test
@@ -59,7 +63,7 @@ class ImagesTest {
                 .withImage(image)
                 .withImagePullPolicy(policy)
                 .build();
-        return ImageNames.policy(container);
+        return Pods.pullPolicy(container);
     }
 
     private static Secret dockerConfig(String auths) {

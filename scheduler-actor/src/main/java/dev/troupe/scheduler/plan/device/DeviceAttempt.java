@@ -1,8 +1,9 @@
 package dev.troupe.scheduler.plan.device;
 
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
 import java.time.Instant;
@@ -195,7 +196,7 @@ public final class DeviceAttempt {
             return Outcome.refused("resourceclaim not available on the node");
         }
         ExtendedClaim extended = extended(nodes, place);
-        if (extended != null && !nodes.declaredFeatures(place).contains(DeclaredFeatures.RESTART_ALL_CONTAINERS)) {
+        if (extended != null && !nodes.version(place).has(ClusterFeature.RESOURCE_CLAIMS)) {
             // A node of an older release does not know this claim, and would start the pod without its devices.
             return Outcome.refused("node(s) didn't match Pod's required features");
         }

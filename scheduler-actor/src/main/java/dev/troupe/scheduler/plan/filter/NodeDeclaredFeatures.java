@@ -1,6 +1,7 @@
 package dev.troupe.scheduler.plan.filter;
 
-import dev.troupe.api.view.DeclaredFeatures;
+import dev.troupe.protocol.node.ClusterFeature;
+
 import dev.troupe.scheduler.plan.ClusterEvent;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
@@ -14,12 +15,12 @@ public final class NodeDeclaredFeatures implements Filter {
 
     @Override
     public boolean concerns(PodInfo pod, NodeTable nodes) {
-        return pod.needsFeatures();
+        return pod.neededFeature() != ClusterFeature.BASE;
     }
 
     @Override
     public boolean passes(PodInfo pod, NodeTable nodes, int place) {
-        return !pod.needsFeatures() || nodes.declaredFeatures(place).contains(DeclaredFeatures.RESTART_ALL_CONTAINERS);
+        return nodes.version(place).has(pod.neededFeature());
     }
 
     @Override

@@ -1,10 +1,11 @@
 package dev.troupe.scheduler.plan.device;
 
+import dev.troupe.protocol.node.ClusterVersion;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.api.view.DeclaredFeatures;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.NodeBuilder;
 import dev.troupe.testkit.PodBuilder;
@@ -28,7 +29,7 @@ public final class DeviceObjects {
         return Builders.node(name)
                 .with(node -> node.withObjectProperty("status")
                         .putArray("declaredFeatures")
-                        .add(DeclaredFeatures.RESTART_ALL_CONTAINERS));
+                        .add(ClusterVersion.NODE_FEATURES.getLast()));
     }
 
     /** The class {@code gpu}, of the driver {@code gpu.io}. */

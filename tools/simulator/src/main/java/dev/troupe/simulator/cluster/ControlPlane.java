@@ -1,5 +1,9 @@
 package dev.troupe.simulator.cluster;
 
+import dev.troupe.controllermanager.SingletonTable;
+
+import dev.troupe.controllermanager.SingletonSpec;
+
 import com.typesafe.config.Config;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.cluster.nodelifecycle.TerminatedPods;
@@ -10,7 +14,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaLedger;
-import dev.troupe.server.settings.ServiceNetworkConfig;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.allocator.ServiceAllocationRepairer;
 import dev.troupe.simulation.copy.CopyControlPlane;
 import dev.troupe.simulation.copy.CopyParts;
@@ -66,14 +70,10 @@ final class ControlPlane {
                 .toList();
         CopyParts parts = journal.parts();
         Config config = parts.config();
-        CopyControlPlane.singletons(config, parts.kinds()).forEach(this::add);
+        SingletonTable.ofCopy(config, parts.kinds(), SingletonSpec.Scope.PLANS).forEach(spec -> add(spec.name(), spec.behavior()));
         add(QUOTAS, context -> QuotaLedger.create(context, parts.kinds(), world::instant));
         add(NODES, leases::lifecycleController);
-        add("terminated-pods", context -> TerminatedPods.create(context, config));
-        add(
-                "service-ip-repair-controller",
-                context -> ServiceAllocationRepairer.create(
-                        ServiceNetworkConfig.from(config).nodePorts(), context));
+        SingletonTable.ofCopy(config, parts.kinds(), SingletonSpec.Scope.SIMULATOR).forEach(spec -> add(spec.name(), spec.behavior()));
         parts.controllers()
                 .apply(parts.kinds())
                 .forEach((resource, controller) ->

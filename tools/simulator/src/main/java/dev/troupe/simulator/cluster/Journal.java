@@ -24,7 +24,6 @@ import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.rbac.DefaultRoles;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.scheduler.SchedulerSettings;
-import dev.troupe.server.PlannerSetup;
 import dev.troupe.simulation.copy.CopyParts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +62,7 @@ final class Journal {
         components.rolesExist();
         Authorizer authorizer = new Authorizer(Set.of(UserInfo.MASTERS), feed, roles);
         StopAfter stopAfter = SchedulerSettings.from(config).stopAfter();
-        this.parts = PlannerSetup.parts(config, feed, Kinds.builtIn(), authorizer, stopAfter, world);
+        this.parts = CopyParts.of(config, feed, Kinds.builtIn(), authorizer, stopAfter, world);
         this.allocator = new Link(world, "allocator", this);
         Controller.Context allocating = new Controller.Context(allocator, view("allocator"), EventRecorder.NONE, world)
                 .drawingFrom(world.random("allocator"));

@@ -29,7 +29,6 @@ final class WorkerMachine implements Behaviour {
             name = %s, addresses = [%s], state-directory = "%s/state", log-directory = "%3$s/logs"
             cgroup-root = "", apparmor-default = false, resolv-conf = /dev/null, hosts-file = /dev/null
             capacity { cpu = "2", memory = 4Gi }
-            annotations { "%s" = "true" }
             eviction-hard { memory.available = "", nodefs { available = "", inodesFree = "" }, imagefs { available = "", inodesFree = "" } }
             """;
     private static final Duration USUAL_STEP = Duration.ofMillis(300);
@@ -58,7 +57,7 @@ final class WorkerMachine implements Behaviour {
         this.leases = leases;
         this.invariants = invariants;
         this.settings = NodeAgentSettings.of(ConfigFactory.parseString(SETTINGS.formatted(
-                        name, "192.0.2." + number, folder.resolve(name), ExclusivePods.NODE_ANNOTATION))
+                        name, "192.0.2." + number, folder.resolve(name)))
                 .withFallback(journal.parts().config().getConfig("troupe.node")));
         this.view = journal.view(name);
         this.link = new Link(world, name, journal);

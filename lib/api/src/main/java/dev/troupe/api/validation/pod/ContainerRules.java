@@ -1,5 +1,7 @@
 package dev.troupe.api.validation.pod;
 
+import dev.troupe.api.view.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
@@ -66,7 +68,7 @@ final class ContainerRules {
             // Init containers run one after another, so only ports of the same container can conflict; Kubernetes
             // counts them from 0.
             PortRules.hostPorts(container, new HashSet<>(), path.index(0), errors);
-            if (Fields.text(container, "restartPolicy").equals("Always")) {
+            if (PodLifecycle.isSidecar(Fields.text(container, "restartPolicy"))) {
                 HandlerRules.check(container, pod, at, errors);
             } else {
                 for (String field : RUNNING_ONLY) {

@@ -1,0 +1,35 @@
+package dev.troupe.controllermanager;
+
+import org.apache.pekko.actor.typed.Behavior;
+
+import dev.troupe.protocol.controller.Controller;
+
+import java.util.function.Function;
+
+import dev.troupe.protocol.node.ClusterFeature;
+
+/**
+ * A controller that runs once in a cluster.
+ *
+ * @param name also that of its check in {@code /readyz}
+ * @param feature it starts when all control nodes have this
+ * @param enabled by the settings of this node
+ */
+public record SingletonSpec(String name, Scope scope, ClusterFeature feature, boolean enabled, Function<Controller.Context, Behavior<?>> behavior) {
+    /** Where it runs, besides a real cluster. */
+    public enum Scope {
+        /** It acts on workloads, so {@code troupe plan} would be wrong without it. The simulator runs it too. */
+        PLANS,
+        SIMULATOR,
+        /** It needs a node's keys, or changes nothing that a copy looks at. */
+        CLUSTER_ONLY
+    }
+
+    SingletonSpec since(ClusterFeature needed) {
+        return new SingletonSpec(name, scope, needed, enabled, behavior);
+    }
+
+    SingletonSpec onlyIf(boolean condition) {
+        return new SingletonSpec(name, scope, feature, condition, behavior);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.troupe.protocol.node;
+
+import java.util.stream.Stream;
+
+import dev.troupe.api.view.ContainerView;
+
+import dev.troupe.api.view.PodSpecView;
+
+/** What not every version of Troupe can do, with the first {@link ClusterVersion} that can. */
+public enum ClusterFeature {
+    /** All that has no other entry here. */
+    BASE(2),
+
+    CONTAINER_RESTART_RULES(3),
+    VARIABLES_FROM_FILES(3),
+    /** Resource claims, also those that the scheduler makes for extended resources, and taints of devices. */
+    RESOURCE_CLAIMS(3),
+    /** The annotation that delays the stop of an exclusive pod. */
+    STOP_AFTER(3),
+    /** Waiting for exclusive pods while their node restarts. */
+    RESTART_GRACE(3),
+    /** Renewing the leases of many workers in one message. */
+    LEASE_BATCHES(3),
+    REPLICATED_LOG(3),
+    CA_ROTATION(3),
+    SERVICE_CIDRS(3),
+    GATEWAY_API(3),
+    BGP(3),
+
+    ENDPOINT_CHANGE(4),
+    /** Votes on the leases of nodes, on the port of the log. */
+    LEASE_QUESTIONS(4),
+    /** A singleton that is disabled on its node still answers health checks. */
+    IDLE_SINGLETONS(4);
+
+    private final int since;
+
+    ClusterFeature(int since) {
+        this.since = since;
+    }
+
+    int since() {
+        return since;
+    }
+
+    /** The newest feature without which a node would run this pod wrongly. Newer features come first. */
+    public static ClusterFeature neededBy(PodSpecView spec) {
+        if (spec.containers().stream().anyMatch(ContainerView::hasRestartPolicy)
+                || spec.initContainers().stream().anyMatch(init -> init.isSidecar() ? init.canRestartAll() : init.hasRestartPolicy())) {
+            return CONTAINER_RESTART_RULES;
+        }
+        return Stream.concat(spec.containers().stream(), spec.initContainers().stream()).anyMatch(ContainerView::hasVariablesFromFiles) ? VARIABLES_FROM_FILES : BASE;
+    }
+}
