@@ -340,13 +340,13 @@ USAGE
     package) echo 'Usage: ./troupe package: writes an archive and packages to dist/. Needs root.' && exit ;;
     bench)
       [ -d "$program/benchmarks" ] || {
-        echo 'Usage: ./troupe bench NAME [OPTIONS]: measures what docs/figures.md lists.'
+        echo 'Usage: ./troupe bench NAME [OPTIONS]: measures what docs/reference/figures.md lists.'
         exit
       }
       ;;
   esac
   compgen -G "$program/cli-*.jar" >/dev/null || {
-    cat "$root/docs/commands.md"
+    cat "$root/docs/reference/commands.md"
     exit
   }
 }

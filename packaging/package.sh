@@ -73,7 +73,7 @@ make_system_files() {
   install -m 644 "$here/etc/modules-load.conf" "$usr/lib/modules-load.d/troupe.conf"
   install -m 644 "$here/etc/sysctl.conf" "$usr/lib/sysctl.d/90-troupe.conf"
   install -m 644 "$here/etc/sysusers.conf" "$usr/lib/sysusers.d/troupe.conf"
-  sed -e 's|/opt/troupe/troupe|/usr/bin/troupe|; s|file:/opt/troupe/docs/install.md|man:troupe(1)|' -e '/^# Install:/d' \
+  sed -e 's|/opt/troupe/troupe|/usr/bin/troupe|; s|file:/opt/troupe/docs/start/install.md|man:troupe(1)|' -e '/^# Install:/d' \
     -e '/^# The launcher must not build/d; /^Environment=TROUPE_BUILD/d' \
     "$here/systemd/troupe.service" >"$usr/lib/systemd/system/troupe.service"
   make_completion "$usr/share/bash-completion/completions"

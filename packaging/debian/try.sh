@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the package against docs/install.md: a cluster with a pod, a node under systemd, an upgrade that keeps the
+# Tests the package against docs/start/install.md: a cluster with a pod, a node under systemd, an upgrade that keeps the
 # containers, removal and purge. Needs a disposable Debian or Ubuntu machine with systemd, busybox-static and kubectl,
 # without Java.
 #

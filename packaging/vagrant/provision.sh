@@ -26,7 +26,7 @@ install_troupe() {
   elif command -v dnf >/dev/null; then
     dnf install -y "$folder"/troupe-*."$(uname -m)".rpm
   else
-    echo "neither apt-get nor dnf is installed; docs/install.md describes the installation from the archive" >&2
+    echo "neither apt-get nor dnf is installed; docs/start/install.md describes the installation from the archive" >&2
     exit 1
   fi
   # Troupe runs its own containerd.
@@ -41,14 +41,14 @@ swap_off() {
 }
 
 selinux_permissive() {
-  # On these machines for practice, SELinux only logs violations. docs/runtimes.md describes enforcing ones.
+  # On these machines for practice, SELinux only logs violations. docs/workloads/runtimes.md describes enforcing ones.
   [ -f /etc/selinux/config ] || return 0
   setenforce 0 || true
   sed -i 's/^SELINUX=enforcing$/SELINUX=permissive/' /etc/selinux/config
 }
 
 firewall() {
-  # Only if firewalld runs. docs/install.md lists the ports.
+  # Only if firewalld runs. docs/start/install.md lists the ports.
   systemctl is-active --quiet firewalld || return 0
   firewall-cmd --permanent --add-port={80,443,6443,28000-29999}/tcp --add-port=30000-32767/{tcp,udp}
   [ ${#nodes[@]} -gt 0 ] || mapfile -t nodes < <(ip -o -4 addr show | awk -v own="$address/" 'index($4, own) == 1 { print $4 }')

@@ -74,7 +74,7 @@ class ITRevocation {
     void theNodeGetsANewAdministratorsCertificate() throws Exception {
         Path own = node.etc("k01").resolve("admin.conf");
         Path copy = Files.copy(own, node.directory.resolve("copy"));
-        String runbook = Files.readString(Path.of("../docs/disasters.md"));
+        String runbook = Files.readString(Path.of("../docs/operations/recovery.md"));
         String line = runbook.substring(runbook.indexOf("## The administrator's kubeconfig"))
                 .lines()
                 .filter(text -> text.startsWith("troupe "))

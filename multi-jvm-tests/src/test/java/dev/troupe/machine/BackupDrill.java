@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Runs the commands of docs/backups.md in a cluster of one control node and one worker. */
+/** Runs the commands of docs/operations/backups.md in a cluster of one control node and one worker. */
 final class BackupDrill {
     private static final String ADMIN = "/etc/troupe/admin.conf";
     private static final String OLD_ADMIN = "/srv/old-admin.conf";
@@ -31,7 +31,7 @@ final class BackupDrill {
     }
 
     private static Runbook runbook(String heading) {
-        return Runbook.of("backups.md", heading);
+        return Runbook.of("operations/backups.md", heading);
     }
 
     private String run(String commands) {

@@ -187,7 +187,7 @@ class ITMachines {
         machine.run("systemctl", "enable", "--now", "troupe");
     }
 
-    /** As in docs/install.md for a checkout at /opt/troupe. */
+    /** As in docs/start/install.md for a checkout at /opt/troupe. */
     static void installService(Machine machine) throws IOException {
         Files.copy(
                 Machines.CHECKOUT.resolve("packaging/systemd/troupe.service"),

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Packages the build under test, and installs the Debian package as docs/install.md says. */
+/** Packages the build under test, and installs the Debian package as docs/start/install.md says. */
 @OwnCluster
 @Isolated(Machines.NAMES)
 @Tag("all")

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs the package in a virtual machine with Debian 13 as docs/install.md says, and checks what machines in containers cannot
+ * Installs the package in a virtual machine with Debian 13 as docs/start/install.md says, and checks what machines in containers cannot
  * show: AppArmor, cgroup v2, udev, systemd-resolved, ufw, the kernel's WireGuard, an old processor and a disk that loses power.
  * The second node is a {@link Machine}. Not one of the usual tests: CONTRIBUTING.md says how to run it.
  */

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/** Runs the commands of docs/upgrades.md on machines with the Debian package. */
+/** Runs the commands of docs/operations/upgrades.md on machines with the Debian package. */
 final class UpgradeDrill {
     private static final String LICENSE = "/usr/lib/troupe/LICENSE";
     private static final String EXAMPLE = "troupe_NEW_amd64.deb";
@@ -65,7 +65,7 @@ final class UpgradeDrill {
     }
 
     private static Runbook runbook(String heading) {
-        return Runbook.of("upgrades.md", heading);
+        return Runbook.of("operations/upgrades.md", heading);
     }
 
     private String podState() {

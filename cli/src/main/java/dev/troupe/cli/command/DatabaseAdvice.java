@@ -8,7 +8,7 @@ import java.util.Optional;
 final class DatabaseAdvice {
     static final String UNPROVEN = "with this URL nodes do not verify the database's certificate, so an attacker"
             + " between them can read and change everything, Secrets too. Add sslmode=verify-full and"
-            + " sslrootcert=FILE to it; docs/database.md explains how";
+            + " sslrootcert=FILE to it; docs/operations/database.md explains how";
 
     private DatabaseAdvice() {}
 

@@ -231,8 +231,8 @@ class LauncherTest {
     @Test
     void helpBuildsNothing() throws Exception {
         String manual = "# Commands\n\nwhat they do\n";
-        Files.createDirectories(checkout.resolve("docs"));
-        Files.writeString(checkout.resolve("docs/commands.md"), manual);
+        Files.createDirectories(checkout.resolve("docs/reference"));
+        Files.writeString(checkout.resolve("docs/reference/commands.md"), manual);
         FileTrees.delete(checkout.resolve("cli"));
         for (String command : List.of("up", "status", "--help")) {
             Result help = troupe(Map.of("TROUPE_BUILD", ""), command, "--help");

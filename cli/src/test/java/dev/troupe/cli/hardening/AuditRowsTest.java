@@ -34,7 +34,7 @@ final class AuditRowsTest {
     @Test
     void theExampleInTheManualPasses() throws IOException {
         Matcher example = Pattern.compile("```yaml\n(apiVersion: audit.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/security.md")));
+                .matcher(Files.readString(Path.of("../docs/operations/security.md")));
         assertThat(example.find()).isTrue();
         Config config = config(example.group(1));
         assertThat(AuditRows.look(config, AuditRows::coverage).state()).isEqualTo(State.PASSED);

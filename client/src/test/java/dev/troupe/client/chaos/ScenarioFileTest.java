@@ -84,7 +84,7 @@ class ScenarioFileTest {
     /** What the manual shows can be copied, and its table has every action. */
     @Test
     void theManualIsRight() throws Exception {
-        String manual = Files.readString(Path.of("../docs/chaos.md"));
+        String manual = Files.readString(Path.of("../docs/operations/chaos.md"));
         Matcher example = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(manual);
         assertThat(example.find()).isTrue();
         assertThat(parse(example.group(1)).faults()).hasSizeGreaterThan(1);

@@ -17,7 +17,7 @@ import dev.troupe.protocol.object.UserInfo;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Serves {@code /troupe/why}: one JSON document with the chains of causes of an object (docs/why.md). */
+/** Serves {@code /troupe/why}: one JSON document with the chains of causes of an object (docs/history/why.md). */
 public final class WhyRoute implements HistoryRoute {
     private final HistoryParts parts;
     private final LastLines lastLines;

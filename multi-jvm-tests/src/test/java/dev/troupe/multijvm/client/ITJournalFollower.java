@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The example of docs/follow-the-journal.md, on the embedded database of a cluster. */
+/** The example of docs/reference/follow-the-journal.md, on the embedded database of a cluster. */
 @ExtendWith(ClusterExtension.class)
 @Isolated("a JVM that starts takes the CPU from other tests")
 class ITJournalFollower {
@@ -77,7 +77,7 @@ class ITJournalFollower {
                 Path.of("../tools/jvm-clients/src/main/java/dev/troupe/clients/JournalFollower.java")));
 
         assertThat(Pattern.compile("(?s)```(?:java|hocon)\n(.*?)\n```")
-                        .matcher(Files.readString(Path.of("../docs/follow-the-journal.md")))
+                        .matcher(Files.readString(Path.of("../docs/reference/follow-the-journal.md")))
                         .results())
                 .hasSize(3)
                 .allSatisfy(part -> assertThat(source).contains(withoutIndentation(part.group(1))));

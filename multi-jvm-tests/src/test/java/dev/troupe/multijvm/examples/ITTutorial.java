@@ -24,7 +24,7 @@ class ITTutorial {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES) // many commands start a JVM
     void commandsPrintWhatThePagesShow() throws IOException, InterruptedException {
-        String tutorial = ReaderShell.page("docs/tutorial.md");
+        String tutorial = ReaderShell.page("docs/start/tutorial.md");
         assertThat(tutorial).contains(LAST_STEP);
         assertThat(tutorial.replaceAll("(?ms)^```console$.*?^```$", ""))
                 .as("blocks that would not be run")
@@ -35,8 +35,8 @@ class ITTutorial {
         try {
             shell.follow(ReaderShell.page("README.md"));
             shell.follow(tutorial.substring(0, tutorial.indexOf(LAST_STEP)));
-            shell.follow(ReaderShell.page("docs/pods.md"));
-            shell.follow(ReaderShell.page("docs/troubleshooting.md"));
+            shell.follow(ReaderShell.page("docs/workloads/pods.md"));
+            shell.follow(ReaderShell.page("docs/operations/troubleshooting.md"));
             shell.follow(tutorial.substring(tutorial.indexOf(LAST_STEP)));
             assertThat(checkout.resolve(".troupe")).doesNotExist();
         } finally {

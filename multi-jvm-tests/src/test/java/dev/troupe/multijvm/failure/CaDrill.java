@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the commands of docs/ca-rotation.md in a cluster with the workers node-2 and node-3. */
+/** Runs the commands of docs/operations/ca-rotation.md in a cluster with the workers node-2 and node-3. */
 final class CaDrill {
     private static final String POD = "rotated";
     private static final String CA = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt";
@@ -33,8 +33,8 @@ final class CaDrill {
     }
 
     void run() throws IOException {
-        List<Runbook> expiry = Runbook.of("ca-rotation.md", "The CA expires").steps();
-        List<Runbook> leak = Runbook.of("ca-rotation.md", "The key has leaked").steps();
+        List<Runbook> expiry = Runbook.of("operations/ca-rotation.md", "The CA expires").steps();
+        List<Runbook> leak = Runbook.of("operations/ca-rotation.md", "The key has leaked").steps();
         kubectl.run(
                 "run",
                 POD,

@@ -197,7 +197,7 @@ class ITOutages {
         cluster.node(node).kill();
         awaitTrue("it leaves its Services", () -> !isReady(pods("db").getFirst()));
         assertThat(nodeOf(pods("db").getFirst())).isEqualTo(node);
-        Runbook.of("disasters.md", "A worker is lost").with("NAME", node).follow(LocalShell.of(cluster));
+        Runbook.of("operations/recovery.md", "A worker is lost").with("NAME", node).follow(LocalShell.of(cluster));
         awaitTrue(
                 "it runs on the other",
                 () -> pods("db").stream()
@@ -209,7 +209,7 @@ class ITOutages {
     void aDeletedObjectComesBackFromHistory() throws Exception {
         kubectl.run("create", "configmap", "prices", "--from-literal=tea=3");
         kubectl.run("delete", "configmap", "prices");
-        Runbook.of("disasters.md", "Objects were deleted by mistake")
+        Runbook.of("operations/recovery.md", "Objects were deleted by mistake")
                 .with("-n shop", "--yes")
                 .follow(LocalShell.of(cluster));
         assertThat(kubectl.run("get", "configmap", "prices", "-o", "jsonpath={.data.tea}"))

@@ -9,7 +9,7 @@ import dev.troupe.multijvm.Workspace;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The commands of docs/logs.md. */
+/** The commands of docs/operations/logs.md. */
 @ExtendWith(ClusterExtension.class)
 class ITLogLevel {
     @Test

@@ -118,7 +118,7 @@ class ITImagePulls {
                 "--timeout=30s");
     }
 
-    /** containerd reads its hosts.toml at each pull; docs/images.md shows this one. */
+    /** containerd reads its hosts.toml at each pull; docs/workloads/images.md shows this one. */
     @Test
     void pullsThroughTheMirrorThatTheAdministratorNames() throws IOException {
         Path registries = Path.of("/etc/troupe/certs.d");

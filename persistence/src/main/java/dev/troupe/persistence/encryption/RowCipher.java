@@ -100,7 +100,7 @@ public final class RowCipher {
         SecretKey key = keys == null ? null : keys.find(keyId);
         if (key == null) {
             throw new SQLException("cannot decrypt " + persistenceId + ": the cluster does not have the key " + keyId
-                    + ". See \"Encryption of Secrets\" in docs/security.md");
+                    + ". See \"Encryption of Secrets\" in docs/operations/security.md");
         }
         try {
             return decrypt(key, persistenceId, sequenceNumber, row);

@@ -1,6 +1,6 @@
 package dev.troupe.persistence.history;
 
-/** The field names in a backup; see {@code docs/backup-format.md}. Do not change them when classes are renamed. */
+/** The field names in a backup; see {@code docs/reference/backup-format.md}. Do not change them when classes are renamed. */
 final class BackupFormat {
     static final String NAME = "troupe-journal";
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code docs/settings.md} from the defaults and their comments. Each object with a comment becomes a section, and
+ * Writes {@code docs/reference/settings.md} from the defaults and their comments. Each object with a comment becomes a section, and
  * each setting a row.
  */
 public final class SettingsPage {
@@ -103,6 +103,6 @@ public final class SettingsPage {
                 .map(String::strip)
                 .collect(Collectors.joining(" "))
                 .replace("<", "\\<")
-                .replaceAll("docs/([\\w-]+\\.md)", "[$1]($1)");
+                .replaceAll("docs/(\\w+/([\\w-]+\\.md))", "[$2](../$1)");
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class SettingsPageTest {
-    private static final Path PAGE = Path.of("../docs/settings.md");
+    private static final Path PAGE = Path.of("../docs/reference/settings.md");
 
     @Test
     void theCommittedPageIsUpToDate() throws IOException {
@@ -20,7 +20,7 @@ class SettingsPageTest {
             Files.writeString(PAGE, text);
         }
         assertThat(PAGE)
-                .as("docs/settings.md is outdated. Run: ./troupe test SettingsPageTest -Dtroupe.regenerate=true")
+                .as("docs/reference/settings.md is outdated. Run: ./troupe test SettingsPageTest -Dtroupe.regenerate=true")
                 .hasContent(text);
     }
 
@@ -42,7 +42,7 @@ class SettingsPageTest {
     @Test
     void writesASectionForEachGroupWithAComment() {
         Config defaults = ConfigFactory.parseString("""
-                # The shop; see docs/shop.md.
+                # The shop; see docs/town/shop.md.
                 troupe.shop {
                   # When it
                   # opens.
@@ -59,7 +59,7 @@ class SettingsPageTest {
 
                 ## troupe.shop
 
-                The shop; see [shop.md](shop.md).
+                The shop; see [shop.md](../town/shop.md).
 
                 | setting | default | meaning |
                 |---|---|---|

@@ -24,7 +24,7 @@ class VolumesWithoutDriverTest {
 
     private static List<String> listed(String type) throws IOException {
         Matcher row = Pattern.compile("\\| `" + Pattern.quote(type) + "`: ([\\w, ]+) \\| not started \\|")
-                .matcher(Files.readString(Path.of("..", "docs", "fields.md")));
+                .matcher(Files.readString(Path.of("..", "docs", "reference/fields.md")));
         assertThat(row.find()).as(type).isTrue();
         return List.of(row.group(1).split(", ", -1));
     }

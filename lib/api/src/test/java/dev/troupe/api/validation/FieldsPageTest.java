@@ -86,7 +86,7 @@ class FieldsPageTest {
 
     @BeforeAll
     static void read() throws IOException {
-        for (String line : Files.readAllLines(Path.of("..", "..", "docs", "fields.md"))) {
+        for (String line : Files.readAllLines(Path.of("..", "..", "docs", "reference/fields.md"))) {
             Matcher exception = EXCEPTION.matcher(line);
             Matcher done = DONE.matcher(line);
             if (exception.matches()) {

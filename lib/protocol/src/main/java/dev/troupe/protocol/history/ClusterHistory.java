@@ -124,7 +124,7 @@ public interface ClusterHistory {
     long rotateSecretKey();
 
     /**
-     * Writes a copy of the whole journal, as {@code docs/backup-format.md} describes it.
+     * Writes a copy of the whole journal, as {@code docs/reference/backup-format.md} describes it.
      *
      * @throws IOException if the target takes no more
      */

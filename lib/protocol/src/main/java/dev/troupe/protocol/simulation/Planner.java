@@ -20,7 +20,7 @@ public interface Planner {
     /**
      * Returns at once.
      *
-     * @param request JSON, as {@code docs/plan.md} describes it
+     * @param request JSON, as {@code docs/history/plan.md} describes it
      * @return the report, which names only what the caller may read; fails with 403 if the caller may not make the change,
      *     and with 429 while other plans are made
      */

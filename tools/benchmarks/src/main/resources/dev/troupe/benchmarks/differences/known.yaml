@@ -1,4 +1,4 @@
-# Differences that are intended, or that docs/limitations.md lists. A pattern is searched in the line of the report.
+# Differences that are intended, or that docs/reference/limitations.md lists. A pattern is searched in the line of the report.
 - reason: Kubernetes before 1.36 lacks this, or does it in another way.
   patterns:
   - '^codes \| MutatingAdmissionPolicy.* kubernetes: 404'

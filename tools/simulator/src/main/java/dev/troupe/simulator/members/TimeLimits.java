@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times that docs/high-availability.md promises. The numbers are repeated here on purpose. Those of a takeover are checked
+ * The times that docs/operations/high-availability.md promises. The numbers are repeated here on purpose. Those of a takeover are checked
  * in drills: runs with one fault, in a cluster that is complete and fast.
  */
 final class TimeLimits {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The times of docs/failures.md, through all controllers and agents. Nothing happens before its time, and nothing later than the
+ * The times of docs/operations/failures.md, through all controllers and agents. Nothing happens before its time, and nothing later than the
  * controller's next look. {@code TimeLimits} has the times of a replicated journal.
  */
 @Tag("background")
