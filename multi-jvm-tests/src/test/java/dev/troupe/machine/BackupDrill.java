@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Runs the commands of docs/operations/backups.md in a cluster of one control node and one worker. */
+/** Runs the commands of docs/operations/backups.md and recovery.md with one control node and one worker. */
 final class BackupDrill {
     private static final String ADMIN = "/etc/troupe/admin.conf";
     private static final String OLD_ADMIN = "/srv/old-admin.conf";
@@ -32,6 +32,10 @@ final class BackupDrill {
 
     private static Runbook runbook(String heading) {
         return Runbook.of("operations/backups.md", heading);
+    }
+
+    private static Runbook recovery(String heading) {
+        return Runbook.of("operations/recovery.md", heading);
     }
 
     private String run(String commands) {
@@ -81,7 +85,7 @@ final class BackupDrill {
         run("troupe reset --force");
         assertThat(control.file("/etc/troupe/pki")).doesNotExist();
         String options = "init --node-name=new --apiserver-advertise-address=" + control.address();
-        assertThat(runbook("All control nodes are lost").with("init", options).follow(shell))
+        assertThat(recovery("All control nodes are lost").with("init", options).follow(shell))
                 .contains("Workers connect again by themselves.");
 
         ITMachines.awaitNodes(control, OLD_ADMIN, "new", "m2");
@@ -126,7 +130,7 @@ final class BackupDrill {
         kubectl("delete", "configmap", "kept");
         String pod = podState();
 
-        runbook("Go back in time").with("10m", revision).follow(shell);
+        recovery("Go back in time").with("10m", revision).follow(shell);
 
         kubectl("get", "configmap", "kept");
         ITMachines.awaitNodes(control, OLD_ADMIN, "new", "m2");

@@ -67,7 +67,7 @@ class ITDisasters {
         }
         // The first node is the hard case: its settings name no cluster to join.
         run(m1, "mkdir -p /mnt/backups " + DATA + "; mount -t tmpfs -o size=1g,mode=755 disk " + DATA);
-        List<Runbook> setUp = Runbook.all("operations/high-availability.md", "Set it up");
+        List<Runbook> setUp = Runbook.all("start/install.md", "Set it up");
         String said = setUp.getFirst()
                 .with("init", "init" + options(m1) + " --set='troupe.backup.place=\"/mnt/backups\"'")
                 .follow(shell(m1));
@@ -163,7 +163,7 @@ class ITDisasters {
         run(m2, "systemctl stop troupe");
         run(m3, "systemctl stop troupe");
 
-        Runbook.of("operations/backups.md", "Go back in time").with("10m", revision).follow(shell(m1));
+        Runbook.of(PAGE, "Go back in time").with("10m", revision).follow(shell(m1));
         awaitOutput(m1, "kubectl get --raw /readyz", "ok");
         for (Machine other : List.of(m2, m3)) {
             rejoin(other, m1);
@@ -256,7 +256,7 @@ class ITDisasters {
                 "cp", m1.file("/srv/backup.key").toString(), m2.file("/srv").toString());
         run(m2, "troupe reset --force --keep-volumes");
 
-        Runbook.of("operations/backups.md", "All control nodes are lost")
+        Runbook.of(PAGE, "All control nodes are lost")
                 .with("init", "init" + options(m2))
                 .follow(shell(m2));
 
